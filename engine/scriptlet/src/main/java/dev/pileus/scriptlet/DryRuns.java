@@ -24,9 +24,10 @@ public final class DryRuns {
         this.stepsLeft = steps;
     }
 
-    /// Runs the scriptlet as [PlacementScriptlet#run] does.
+    /// Runs the scriptlet for one instance, as [PlacementScriptlet#run] does, and deducts its
+    /// interpreter steps from the step allowance that all runs share.
     ///
-    /// @throws ScriptletException of the kind `STOPPED` also if the allowance is used up
+    /// @throws ScriptletException of the kind `STOPPED` also if that allowance is used up
     public Optional<Choice> run(
             PlacementRequest request,
             List<ClusterMember> candidates,

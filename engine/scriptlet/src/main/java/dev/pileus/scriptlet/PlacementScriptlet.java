@@ -55,7 +55,8 @@ public final class PlacementScriptlet {
         return compile(source, Set.of());
     }
 
-    /// Compiles a scriptlet as a server would that lacks the named built-in functions.
+    /// Compiles a scriptlet with the named built-in functions left undefined, to simulate a server
+    /// that lacks them.
     public static PlacementScriptlet compile(String source, Set<String> missingFunctions) {
         var names = new HashSet<>(PlacementBuiltins.NAMES);
         names.removeAll(missingFunctions);
@@ -93,8 +94,8 @@ public final class PlacementScriptlet {
                             .formatted(FUNCTION, global.type()),
                     null);
         }
-        // Matches the error message of Incus, which sorts the found and the expected parameter
-        // names only if both lists have the same length.
+        // Sorts the parameter names only if their number is right, so that the "defines arguments"
+        // error lists them in the same order as in Incus.
         boolean sameLength = function.parameterNames().size() == PARAMETERS.size();
         var found =
                 sameLength

@@ -76,9 +76,9 @@ public final class DialedSocket implements CopySocket {
         }
     }
 
-    /// Returns the websocket URL with the host name replaced by its resolved IP address, since the
-    /// name could resolve differently after the check. Refuses this host's own addresses unless
-    /// `toThisHost` is set.
+    /// Resolves the operation's host name, refuses this host's own addresses unless `toThisHost` is
+    /// set, and returns the websocket URL. The URL holds the IP address, since a second lookup of
+    /// the name could give a refused address.
     private static URI resolved(URI url, String secret, boolean toThisHost) throws IOException {
         var address = InetAddress.getByName(url.getHost());
         if (!toThisHost && OutsideSockets.isThisHost(address)) {

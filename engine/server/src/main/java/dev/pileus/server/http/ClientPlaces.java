@@ -37,8 +37,8 @@ public final class ClientPlaces {
         throw new ApiException(429, "Too many requests of this client are under way: try again");
     }
 
-    /// Returns the caller's semaphore. An unrestricted caller gets a new one each time, and so is
-    /// never limited.
+    /// Returns the semaphore that limits the caller's concurrent requests. An unrestricted caller
+    /// gets a new one each time, and so is never limited.
     public Semaphore of(Caller caller) {
         return caller.isUnrestricted()
                 ? new Semaphore(each)

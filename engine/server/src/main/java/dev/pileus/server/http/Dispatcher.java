@@ -93,8 +93,8 @@ final class Dispatcher {
     }
 
     /// Returns whether this member must catch up with the cluster's database before it handles a
-    /// request. It need not for members' internal requests, which catching up may depend on, nor
-    /// for a trusted caller's readiness check or shutdown.
+    /// request. Exempts members' internal requests, which catching up may depend on, and a trusted
+    /// caller's readiness check or shutdown.
     private boolean needsNewest(String path, ConnectionPeer peer) {
         return !path.startsWith(INTERNAL)
                 || !(WITHOUT_DATABASE.contains(path)

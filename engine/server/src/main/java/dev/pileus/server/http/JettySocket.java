@@ -144,8 +144,9 @@ public final class JettySocket implements Session.Listener, Socket {
         }
         var message = received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         if (message instanceof SocketMessage.Binary) {
-            // Defers the demand for the next frame to the next call: a close frame would interrupt
-            // the caller before it has used this data.
+            // Asks Jetty for the next frame only in the next `receive` call: a close frame would
+            // interrupt the receiving thread before it has processed the binary message returned
+            // here.
             demandDue.set(true);
         } else if (message != null) {
             session().demand();

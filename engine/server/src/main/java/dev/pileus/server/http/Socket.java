@@ -41,7 +41,8 @@ public interface Socket {
         /// @throws InterruptedException when the other side is gone, or the server stops
         void talk(Socket socket) throws InterruptedException;
 
-        /// Called instead if the upgrade fails, as when the client's handshake is invalid.
+        /// Called instead of [#talk] if the websocket upgrade fails, as when the client's handshake
+        /// is invalid.
         default void cancel() {}
     }
 

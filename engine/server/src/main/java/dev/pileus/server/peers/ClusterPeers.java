@@ -108,8 +108,8 @@ public final class ClusterPeers implements AutoCloseable {
             ClientIdentity own,
             SecureRandom random) {
         var peers = new ClusterPeers(stateDirectory, databaseDirectory, localDatabase, own, random);
-        // Discards the handle of the members' table subscription, which ends when the database is
-        // closed.
+        // Refreshes the address cache whenever the `nodes` tables change. Never unsubscribes, since
+        // the watch ends when the database is closed.
         peers.changes.watch(peers.bookkeeping::ask);
         peers.database.onLeadership(peers.bookkeeping::ask);
         peers.bookkeeping.ask();
@@ -139,8 +139,8 @@ public final class ClusterPeers implements AutoCloseable {
     /// block.
     void onMembers(Runnable listener) {
         listeners.add(listener);
-        // Discards the handle of the members' table subscription, which ends when the database is
-        // closed.
+        // Also calls the listener when the `nodes` tables change. Never unsubscribes, since the
+        // watch ends when the database is closed.
         changes.watch(listener);
     }
 
@@ -186,7 +186,7 @@ public final class ClusterPeers implements AutoCloseable {
         listeners.forEach(Runnable::run);
     }
 
-    /// Returns whether the id is that of this member's database.
+    /// Returns whether this member's replicated database has the given database id.
     public boolean shares(UUID databaseId) {
         return databaseId.equals(database.current().group());
     }

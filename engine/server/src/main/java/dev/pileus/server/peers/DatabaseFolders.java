@@ -62,7 +62,8 @@ public final class DatabaseFolders {
         return Files.exists(leaving);
     }
 
-    /// Deletes the marker file once the cluster has been left.
+    /// Deletes the marker file that records an unfinished departure from the cluster, once the
+    /// member has left.
     public void endLeaving() {
         delete(leaving);
     }

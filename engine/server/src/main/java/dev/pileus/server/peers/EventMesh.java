@@ -105,7 +105,8 @@ public final class EventMesh implements AutoCloseable {
         try {
             wanted = wanted();
         } catch (DatabaseException e) {
-            // Keeps the current event streams, and retries until the database is reachable again.
+            // Keeps the current event streams while the database is unreachable, and reads the
+            // member list again after a delay.
             task.askAfter(TIMEOUT);
             return;
         }
@@ -124,8 +125,8 @@ public final class EventMesh implements AutoCloseable {
         return urgent.remove(source.address()) && !eventSources.isHeard(source.address());
     }
 
-    /// Closes obsolete streams after an overlap, in which the new streams connect and new hubs
-    /// subscribe to the members whose events they forward.
+    /// Closes the event streams that are no longer needed, but only after a delay, so that no event
+    /// is lost while their replacements connect and new event hubs subscribe to the members.
     private void closeRelieved(Set<Source> wanted) {
         var connected = wanted.stream().map(streams::get).allMatch(EventMesh::isConnected);
         var waiting = false;

@@ -28,8 +28,9 @@ public final class EventSources {
         this.attempt = attempt;
     }
 
-    /// Sets the listener that receives a member's address when a request waits for that member's
-    /// disconnected event stream. The listener must not block.
+    /// Sets the listener that is asked to reconnect a member's event stream, given its address,
+    /// when a request to be forwarded to that member finds the stream disconnected. The listener
+    /// must not block.
     synchronized void onMissing(Consumer<String> listener) {
         missing = listener;
     }

@@ -36,7 +36,8 @@ public record HeartbeatDocument(
         return Done.class;
     }
 
-    /// Returns a timeout well below the interval between heartbeat rounds.
+    /// Returns how long the leader waits for a member's reply to a heartbeat; well below the
+    /// interval between heartbeat rounds.
     @Override
     public Duration timeout() {
         return Duration.ofSeconds(3);

@@ -58,7 +58,8 @@ public final class LocalState {
         }
     }
 
-    /// Replaces the member id and database members on a join or leave, and drops edited addresses.
+    /// Replaces the member id and the database members on a join or leave, and drops the local
+    /// overrides of member addresses that an administrator has set.
     public void become(long id, List<Heartbeat.Holder> holders) {
         local.write(
                 rows(holders)

@@ -39,10 +39,11 @@ public final class MemberAddresses implements PeerBook {
         holders = byId(now);
     }
 
-    /// Replaces the addresses with those of the members' table.
+    /// Replaces the cached addresses with those from the cluster's database. Drops an
+    /// administrator's local override of an address if the database has the same address or the
+    /// member is gone.
     ///
-    /// @return the ids whose edited addresses were dropped, as the table agrees or the member is
-    ///   gone
+    /// @return the ids of the members whose override was dropped
     Set<Long> members(List<Member> now) {
         addresses = now.stream().collect(Collectors.toMap(Member::id, Member::address));
         var open = new HashMap<>(edited);

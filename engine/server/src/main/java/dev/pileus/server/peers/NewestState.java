@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes requests wait until this member has caught up with the cluster's database. After a failure
-/// to reach a quorum, uses a short timeout until one responds again.
+/// to reach a quorum, uses a short timeout until catching up succeeds again.
 public final class NewestState implements Freshness {
     private static final Logger LOG = LoggerFactory.getLogger(NewestState.class);
 
@@ -24,7 +24,8 @@ public final class NewestState implements Freshness {
     private final Database database;
     private final AtomicBoolean lost = new AtomicBoolean();
 
-    /// Creates an instance that waits for the given cluster database.
+    /// Creates the check that makes requests wait until this member has applied the latest writes
+    /// of the given database.
     public NewestState(Database database) {
         this.database = database;
     }

@@ -107,16 +107,16 @@ public final class EventRoutes implements Routes {
         private final BooleanSupplier trusted;
         private final Semaphore places;
 
-        /// Subscribes before the handshake completes, so that the client misses no event caused by
-        /// its next request. If the socket never opens, the subscription ends when the backlog is
-        /// full.
+        /// Subscribes to events before the websocket handshake completes, so that the client misses
+        /// no event caused by its next request. If the socket never opens, the subscription ends
+        /// when the backlog is full.
         ///
-        /// @param trusted checked before each send, since certificates can be revoked meanwhile;
-        ///   not checked during publishing, as it may query the database, which publishes events
-        ///   itself
-        /// @param wanted tests each event, given whether it originated on this member
-        /// @param places the client's permits; one is held while the socket is open, and the socket
-        ///   closes at once if none is free
+        /// @param trusted whether the client's certificate is still trusted. Checked before each
+        ///     send, not during publishing: it may query the database, which publishes events
+        ///     itself.
+        /// @param wanted selects the events to send, given whether each originated on this member
+        /// @param places limits the client's open event sockets; this socket closes at once if no
+        ///     permit is free
         EventSocket(
                 EventHub events,
                 BooleanSupplier trusted,

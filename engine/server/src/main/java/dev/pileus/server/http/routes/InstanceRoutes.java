@@ -78,8 +78,8 @@ public final class InstanceRoutes implements Routes {
     private ApiResponse list(Request request) {
         var project =
                 request.allProjects() && request.caller().isUnrestricted() ? "" : request.project();
-        // Lists only the URLs unless there is a filter: a filter may test the status, which needs
-        // the full instances.
+        // Skips loading the instances if only their URLs are wanted and there is no filter; a
+        // filter may test the status, which needs the full instances.
         if (!request.wantsObjects() && !Listing.isFiltered(request)) {
             return ApiResponse.of(lists.urls(project));
         }
