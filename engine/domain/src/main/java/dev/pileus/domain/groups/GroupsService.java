@@ -265,8 +265,8 @@ public final class GroupsService {
     public interface GroupUses {
         GroupUses NONE = (reader, group) -> List.of();
 
-        /// Returns an implementation that reports and renames the cluster group references of all
-        /// the given ones.
+        /// Combines several [GroupUses] into one, which lists the users of a cluster group, and
+        /// updates their references to a renamed group, by calling each of them.
         static GroupUses of(GroupUses... uses) {
             var all = List.of(uses);
             return new GroupUses() {

@@ -47,8 +47,8 @@ public final class ImageCache {
     }
 
     /// Returns the fingerprint of the project's copy of a remote image, downloading it if needed.
-    /// The server is not asked for a copy that automatic updates keep current; any other copy is
-    /// used if the server fails.
+    /// Skips the request to the image server if automatic updates keep the stored copy current.
+    /// Falls back to a stored copy if the image server fails.
     ///
     /// @param architectures the acceptable ones, best first; empty for [RemoteImages#architectures]
     String provide(

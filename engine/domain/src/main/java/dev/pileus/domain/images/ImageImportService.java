@@ -121,8 +121,9 @@ public final class ImageImportService {
                     try {
                         return source.fetch(upload, progress);
                     } finally {
-                        // Ends the cancellable phase. If the operation was cancelled, this throws
-                        // in place of the error from the connection that the interrupt has closed.
+                        // Refuses cancellation once the download has ended. A download that was
+                        // already cancelled then fails as cancelled, not with the error of its
+                        // interrupted connection.
                         progress.refuseCancellation();
                     }
                 };

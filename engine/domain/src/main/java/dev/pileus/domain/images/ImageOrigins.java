@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 final class ImageOrigins {
     private ImageOrigins() {}
 
-    /// The name of an image on a remote server. The certificate belongs to the server's identity,
-    /// so that a client that pins another one cannot supply images for this name.
+    /// The name of an image on a remote server.
     ///
+    /// @param certificate the pinned server certificate. Origins with different certificates are
+    ///     distinct, so that a client cannot plant an image under this name by pinning its own.
     /// @param project on the remote server, or empty
     /// @param alias an alias, a fingerprint or a fingerprint prefix
     record Origin(

@@ -160,9 +160,9 @@ final class ImagesRepository {
         return batch.add(arrived(image.fingerprint(), member)).build();
     }
 
-    /// Replaces the image's editable fields.
+    /// Replaces the image's editable fields, including its list of profile names.
     ///
-    /// @param profiles the row ID of the project that owns its profiles
+    /// @param profiles the row ID of the project in which those profile names are looked up
     static Batch update(StoredImage image, ImageUpdate wanted, long profiles) {
         var batch =
                 Batch.builder()

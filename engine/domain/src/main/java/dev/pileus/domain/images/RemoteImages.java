@@ -177,7 +177,8 @@ public final class RemoteImages {
         }
     }
 
-    /// Records that a public alias on a remote server resolves to one of the project's images.
+    /// Records that a public image's alias or fingerprint prefix on a remote server resolves to one
+    /// of the project's images.
     void remember(String project, NewImage.Source source, String fingerprint) {
         var origin = Origin.of(source);
         if (!source.secret().isEmpty() || origin.alias().equals(fingerprint)) {

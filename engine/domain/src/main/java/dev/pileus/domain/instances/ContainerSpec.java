@@ -52,7 +52,8 @@ public record ContainerSpec(
     /// @param first the first host ID, or 0 to choose any
     /// @param count the number of IDs, or 0 for as many as images need
     public record Ids(boolean isolated, long first, long count) {
-        /// The range shared by all containers that are not isolated.
+        /// The range of host user and group IDs that all containers without
+        /// `security.idmap.isolated` share.
         public static final Ids SHARED = new Ids(false, 0, 0);
     }
 
@@ -109,7 +110,7 @@ public record ContainerSpec(
             String hardwareAddress,
             String hostName,
             int mtu) {
-        /// How the interface is connected.
+        /// How a container's network interface is connected to the host's network.
         public enum Kind {
             /// A veth pair whose host side is attached to the parent bridge.
             BRIDGED,

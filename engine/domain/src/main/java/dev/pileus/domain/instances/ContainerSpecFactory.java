@@ -141,7 +141,7 @@ public final class ContainerSpecFactory {
         var reservation = new Reservation(hardwareAddress, instance.name());
         var mtu = "";
         if (network.isEmpty() && kind.equals("bridged")) {
-            // Also reserves the NIC on the parent bridge, which may be a managed network even
+            // Treats the parent bridge as the NIC's network, since it may be a managed network even
             // though `network` is not set.
             var _ = links.apply(parent, reservation);
         }

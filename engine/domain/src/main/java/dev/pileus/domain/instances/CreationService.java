@@ -85,8 +85,9 @@ public final class CreationService {
     /// @throws ApiException 400 if the request is invalid, 403 if the project forbids it or the
     ///   building member is evacuated, 404 if the source is missing, 409 if the name is taken
     public PlacedInstance place(String project, NewInstance wanted, String target) {
-        // Skips a copy, whose request repeats the stored keys of its source: its draft checks the
-        // keys that differ.
+        // Validates the snapshot schedule and root disk size, except for a copy. A copy's request
+        // repeats its source's stored keys, so [InstanceDraftFactory] later checks only those that
+        // differ.
         if (!wanted.source().type().equals("copy")) {
             SnapshotSchedule.checkChange(Map.of(), wanted.config());
             VolumeSizes.checkRootChange(Map.of(), wanted.devices());
@@ -214,7 +215,10 @@ public final class CreationService {
     /// Creates the volume of an incomplete instance, under the instance's lock.
     @FunctionalInterface
     interface Filling {
-        /// Returns the statements to write together with the instance's completion.
+        /// Creates and fills the new instance's volume.
+        ///
+        /// @return the SQL statements that record the use of its image, which the caller writes;
+        ///     empty if there are none
         Batch fill(StoredInstance instance) throws InterruptedException;
     }
 
@@ -251,8 +255,9 @@ public final class CreationService {
                     }
                 });
         if (wanted.start() && !placed.destination().isEmpty()) {
-            // Starts the instance on its destination without holding its lock: the destination may
-            // be moving it back and waiting for that lock.
+            // Starts the instance on its destination member only after releasing the instance lock
+            // here. Otherwise a concurrent move from the destination back to this member could
+            // deadlock on that lock.
             delivery.start(instance, placed.destination());
         }
     }

@@ -164,7 +164,8 @@ final class InstanceReservation {
                         InstanceVolumes.demandNoOrphan(
                                 volumes.of(pool, StoredInstance.handle(project, draft.name())));
                     }
-                    // a copy is built on its source's member, which has the files
+                    // Chooses the member that builds the instance: the one that has the files of a
+                    // copy or import, or else the member it is placed on.
                     var maker =
                             draft.copied()
                                     .map(StoredInstance::member)

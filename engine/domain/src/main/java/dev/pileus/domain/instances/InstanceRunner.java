@@ -262,8 +262,8 @@ public final class InstanceRunner {
         publish(asked ? "instance-shutdown" : "instance-stopped", instance);
     }
 
-    /// Publishes a temporary shutdown. The last power state stays RUNNING, so that the instance is
-    /// started again later.
+    /// Publishes the `instance-shutdown` lifecycle event for a temporary stop. Keeps the instance's
+    /// last power state RUNNING, so that it is started again later.
     public void stoppedForAWhile(Held held, StoredInstance instance) {
         setLocalKeys(instance, Map.of(Instance.LAST_POWER, RUNNING));
         publish("instance-shutdown", instance);
@@ -352,8 +352,8 @@ public final class InstanceRunner {
                 .orElse(instance);
     }
 
-    /// Returns the batch that sets local keys; empty if they already have these values, as for a
-    /// moved instance that is still recorded as running, or if it has left its member.
+    /// Returns the batch that sets an instance's local config keys. The batch is empty if no value
+    /// would change, or if the instance was deleted or has left its member.
     private static Batch set(Reader reader, StoredInstance instance, Map<String, String> keys) {
         return InstancesRepository.find(reader, instance.id())
                 .filter(now -> now.member() == instance.member())

@@ -325,6 +325,10 @@ final class InstanceStatements {
         return expiresAt.equals(InstanceSnapshot.NEVER) ? "" : expiresAt.toString();
     }
 
-    /// A subquery and its two arguments, which select a row whose ID is not known yet.
+    /// An SQL subquery that selects the ID of an instance or snapshot by name, since the same batch
+    /// may have just inserted it.
+    ///
+    /// @param first the row ID of the instance's project, or of the snapshot's instance
+    /// @param second the name of the instance or snapshot
     private record Key(String select, long first, String second) {}
 }

@@ -280,8 +280,8 @@ public final class InstanceSupervisor {
         try {
             snapshots.deleteExpired(here.id());
             recovery.run();
-            // Completes pending restarts after the recovery, which has put those instances' volumes
-            // back in place.
+            // Starts the instances whose restart was interrupted. Runs after [InstanceRecovery],
+            // which has put their volumes back in place.
             for (var row : power.restarting()) {
                 work.unlessBusy(row, this::restart);
             }
