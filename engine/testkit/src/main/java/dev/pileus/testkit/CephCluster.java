@@ -35,7 +35,7 @@ public final class CephCluster implements AutoCloseable {
                     "ceph-fuse",
                     "ceph-fuse",
                     "qemu-storage-daemon",
-                    "qemu-utils qemu-block-extra");
+                    "qemu-utils qemu-system-common qemu-block-extra");
 
     private final HostTraces traces = HostTraces.inNewDirectory();
     private final Path root = traces.root();

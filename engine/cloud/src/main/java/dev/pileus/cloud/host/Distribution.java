@@ -21,7 +21,7 @@ enum Distribution {
 
     /// The package that provides each program: one word per distribution family, in the order of
     /// the constants. `-` means that the distribution's own repositories have none, or that its
-    /// name varies.
+    /// name varies. A comma joins packages between which the program has moved.
     private static final Map<String, String> PACKAGES =
             Map.ofEntries(
                     Map.entry("lsblk", "util-linux util-linux util-linux-systemd util-linux lsblk"),
@@ -52,7 +52,7 @@ enum Distribution {
                     Map.entry("ceph-fuse", "ceph-fuse ceph-fuse ceph-fuse - -"),
                     Map.entry(
                             "qemu-storage-daemon",
-                            "qemu-utils qemu-img qemu-tools qemu-img qemu-img"),
+                            "qemu-utils,qemu-system-common qemu-img qemu-tools qemu-img qemu-img"),
                     Map.entry(QEMU_RBD, "qemu-block-extra qemu-block-rbd qemu-block-rbd - -"));
 
     private final String command;
@@ -99,7 +99,7 @@ enum Distribution {
     private String packageOf(String program) {
         return PACKAGES.entrySet().stream()
                 .filter(row -> this != UNKNOWN && words(row.getKey()).contains(program))
-                .map(row -> words(row.getValue()).get(ordinal()))
+                .map(row -> words(row.getValue()).get(ordinal()).replace(',', ' '))
                 .findFirst()
                 .orElse("-");
     }

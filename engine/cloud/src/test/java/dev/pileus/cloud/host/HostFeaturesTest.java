@@ -71,6 +71,14 @@ class HostFeaturesTest {
     }
 
     @Test
+    void namesBothPackagesThatMayHoldTheStorageDaemon() {
+        machine.modules("fuse");
+        machine.uninstalled.add("qemu-storage-daemon");
+
+        assertThat(lacks(Feature.CEPH)).endsWith("apt-get install qemu-utils qemu-system-common");
+    }
+
+    @Test
     void onlyOurEngineUsesCephWithoutKernelModules() {
         machine.modules("fuse");
         assertThat(lacks(Feature.CEPH) + lacks(Feature.CEPHFS)).isEmpty();

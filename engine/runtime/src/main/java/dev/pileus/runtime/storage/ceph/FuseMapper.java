@@ -15,7 +15,9 @@ import java.util.UUID;
 /// `rbd-fuse` is not used.
 final class FuseMapper implements ImageMapper {
     static final StorageTool DAEMON =
-            new StorageTool("qemu-storage-daemon", "qemu-utils (with qemu-block-extra)");
+            new StorageTool(
+                    "qemu-storage-daemon",
+                    "qemu-utils or, in Debian 12, qemu-system-common (with qemu-block-extra)");
     private static final StorageTool LOSETUP = new StorageTool("losetup", "mount");
     private static final StorageTool TRUNCATE = new StorageTool("truncate", "coreutils");
 
