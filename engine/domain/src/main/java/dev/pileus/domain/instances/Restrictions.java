@@ -148,8 +148,9 @@ public final class Restrictions {
         return Arrays.stream(paths.split(",", -1))
                 .map(path -> Path.of(path.strip()))
                 .filter(path -> path.isAbsolute() && source.normalize().startsWith(path))
-                // Chooses the outermost allowed directory, since users can plant symbolic links
-                // inside it.
+                // Confines the disk's source to the outermost matching directory of
+                // `restricted.devices.disk.paths`. A nested one is no safe boundary, since users
+                // can replace it with a symbolic link.
                 .min(Comparator.comparingInt(Path::getNameCount))
                 .orElseThrow(() ->
                         refused(disk, "Disk source path \"%s\" is forbidden".formatted(source)));

@@ -125,7 +125,8 @@ public final class JoinService {
         });
     }
 
-    /// Removes reservations older than [#TIMEOUT] with their trust, and returns their ids.
+    /// Removes the pending members whose join began more than [#TIMEOUT] ago, together with their
+    /// certificates in the trust store, and returns their ids.
     public List<Long> forgetVanished() {
         if (database.read(this::vanished).isEmpty()) {
             return List.of();

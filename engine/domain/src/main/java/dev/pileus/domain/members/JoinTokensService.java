@@ -152,7 +152,8 @@ public final class JoinTokensService {
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the batch that ends the tokens, such as for the write that completes a join.
+    /// Returns the batch that ends the given join tokens, which have been used, replaced or have
+    /// expired.
     Batch end(List<Token> ended) {
         var batch = Batch.builder();
         ended.forEach(token -> batch.add(tokens.end(token)));

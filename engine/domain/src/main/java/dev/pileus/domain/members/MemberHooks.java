@@ -55,7 +55,8 @@ public interface MemberHooks {
         return Batch.empty();
     }
 
-    /// Returns the batch that updates the feature's rows when a member is renamed.
+    /// Returns the batch that updates the database rows which refer to a renamed member by name,
+    /// such as its trust store entry.
     default Batch renamed(Reader reader, Member member, String newName) {
         return Batch.empty();
     }

@@ -74,8 +74,9 @@ public final class RemovalService {
         database.change(_ -> MembersRepository.toldToLeave(member.id()));
     }
 
-    /// Finishes removals that were interrupted, as by the loss of their leader: deletes members
-    /// that may have received the leave request, and reopens the others. Called on the leader.
+    /// Finishes member removals that were interrupted, for example by a change of leader. Deletes a
+    /// member that may have received the leave request; otherwise cancels the removal and restores
+    /// the member's previous state. Called on the leader.
     public void endAbandoned() {
         database.read(MembersRepository::closedForRemoval)
                 .forEach((member, toldToLeave) -> {

@@ -181,7 +181,8 @@ public final class RolesService {
         /// Returns the currently known leader and roles.
         DatabaseRoles roles();
 
-        /// Applies one step; members that it adds are contacted at their stored addresses.
+        /// Applies one change of database roles to the Raft configuration. Members that it adds are
+        /// contacted at their stored addresses.
         void apply(RoleStep step);
 
         /// Transfers leadership to another voter.

@@ -28,7 +28,8 @@ public final class ExecSession {
     /// How long a client may take to connect.
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
-    /// How long the command waits for the control channel of a client that is known to connect it.
+    /// How long the start of a command waits for the optional control channel, if the client is
+    /// expected to open one.
     private static final Duration CONTROL_GRACE = Duration.ofSeconds(5);
 
     /// How long a client may take to read the remaining output after the command exits.

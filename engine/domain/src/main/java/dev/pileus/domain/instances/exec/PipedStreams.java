@@ -15,8 +15,9 @@ final class PipedStreams {
         try {
             ExecStreams.read(line, execution);
         } finally {
-            // Ends the command if its input was cut off while an output is still open. Once the
-            // output has ended, clients drop the connection even in the middle of a message.
+            // Ends the command if the stdin connection was cut off while stdout or stderr is still
+            // open. A later cut-off is normal: once the output has ended, clients disconnect even
+            // in the middle of a message.
             if (line.isCutOff() && openOutputs.get() > 0) {
                 inputLost = true;
                 execution.end();

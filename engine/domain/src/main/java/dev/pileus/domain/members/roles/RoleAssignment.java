@@ -51,10 +51,10 @@ public final class RoleAssignment {
         return List.copyOf(assignment.steps);
     }
 
-    /// Returns the changes to apply before a member shuts down temporarily. Without a replacement
-    /// it keeps its vote: two voters of three retain the quorum, and the same three can restart in
-    /// any order. With an even number of voters it is demoted anyway, so that the other of two can
-    /// continue alone.
+    /// Returns the database role changes to apply before a member shuts down temporarily. A voter
+    /// without a replacement keeps its vote: two voters of three retain the quorum, and the same
+    /// three can restart in any order. If the number of voters is even, it is demoted anyway: with
+    /// two voters, the remaining one would otherwise lose the quorum.
     public static List<RoleStep> beforeStop(
             List<RoleCandidate> members, RoleLimits limits, long stopping) {
         var assignment = new RoleAssignment(members, limits, OptionalLong.empty());
@@ -217,7 +217,8 @@ public final class RoleAssignment {
         return member.isPresent() && add(Map.of(member.get().id(), role));
     }
 
-    /// Adds the step if a majority of the resulting voters is online, and returns whether it did.
+    /// Appends the role changes to the plan as one step, unless they would leave no majority of
+    /// voters online. Returns whether it appended them.
     private boolean add(Map<Long, DatabaseRole> changes) {
         var before = new HashMap<>(members);
         changes.forEach(
