@@ -45,8 +45,8 @@ record HostLinks(Path root) {
     private Set<String> ours() throws IOException {
         var others = root.resolve(OTHERS);
         if (Files.notExists(others)) {
-            // Without the list of the host's own links, no bridge is left to delete: the cluster's
-            // files are deleted only after its bridges.
+            // Returns no bridges if the file that lists the host's own links is missing: an earlier
+            // cleanup has deleted it, and did so only after deleting the bridges.
             return Set.of();
         }
         var names = new TreeSet<String>();

@@ -101,8 +101,9 @@ record HostTraces(Path root) {
         }
     }
 
-    /// Returns the PID and the start time in ticks since boot. The start time that Java reports
-    /// shifts with the host's clock, which would get live clusters erased.
+    /// Identifies a process by its PID and its start time in ticks since boot. Java's start time
+    /// changes when the host's clock is set, so a running JVM would no longer match its owner file,
+    /// and its cluster would be erased as abandoned.
     private static String identity(ProcessHandle process) {
         var status = read(process, "stat");
         var fields = status.substring(status.lastIndexOf(')') + 1).split(" ", -1);

@@ -195,7 +195,8 @@ enum Peer {
 
         private PileusScript() {}
 
-        /// Returns the script; empty if it is not found or the engine is not packaged.
+        /// Returns the path of the launcher script `pileus`; empty if it is not found or the engine
+        /// is not packaged.
         static Optional<Path> find() {
             return Stream.iterate(Path.of("").toAbsolutePath(), at -> at != null, Path::getParent)
                     .map(at -> at.resolve("pileus"))
@@ -204,8 +205,8 @@ enum Peer {
                     .findFirst();
         }
 
-        /// Returns an environment in which the script does not build, and uses the JDK of the
-        /// tests.
+        /// Returns the environment in which the launcher script `pileus` runs the already packaged
+        /// engine, without rebuilding it, on the JDK of the tests.
         static Map<String, String> environment(Path root) {
             return Map.of(
                     "PATH",

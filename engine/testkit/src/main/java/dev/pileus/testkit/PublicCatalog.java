@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /// A simplestreams tree in the layout of the public image servers. Each image version has a
-/// metadata tarball, a squashfs, a `root.tar.xz` with other content, a delta, and a disk for
-/// virtual machines. The file `/etc/build` identifies each root file system by format, variant and
-/// date, such as `squashfs cloud 20260101`.
+/// metadata tarball and a disk for virtual machines; except for `appliance`, it also has a
+/// squashfs, a `root.tar.xz` with other content, and a delta. The file `/etc/build` identifies each
+/// root file system by format, variant and date, such as `squashfs cloud 20260101`.
 ///
 /// | alias | architectures | particularity |
 /// |---|---|---|

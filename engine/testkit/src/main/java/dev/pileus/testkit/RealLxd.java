@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealLxd.LxdExtension.class)
 public @interface RealLxd {
 
-    /// Provides the clusters of [RealLxd].
+    /// Injects a real LXD cluster into the [LxdCluster] parameters of tests marked [RealLxd].
     final class LxdExtension extends PeerExtension<LxdCluster> {
         LxdExtension() {
             super(Peer.LXD, LxdCluster.class, 2, LxdCluster::start);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealPileus.PileusExtension.class)
 public @interface RealPileus {
 
-    /// Provides the clusters of [RealPileus].
+    /// Injects a cluster of the Pileus engine into the [PileusCluster] parameters of tests marked
+    /// [RealPileus].
     final class PileusExtension extends PeerExtension<PileusCluster> {
         PileusExtension() {
             super(Peer.PILEUS, PileusCluster.class, 3, PileusCluster::start);

@@ -45,10 +45,11 @@ public final class CertificateAuthority {
         this.fault = Optional.of(fault);
     }
 
-    /// Reads the authorities' certificates, and their revocation lists if that file exists. An
-    /// unusable list revokes every certificate; see [#revocationFault].
+    /// Reads the authorities' certificates from `certificates`, and their revocation lists from
+    /// `revocations` if that file exists. An unusable list revokes every certificate; see
+    /// [#revocationFault].
     ///
-    /// @throws IOException if the first file cannot be read, or holds no authority's certificate
+    /// @throws IOException if `certificates` cannot be read, or holds no authority's certificate
     public static CertificateAuthority read(Path certificates, Path revocations)
             throws IOException {
         var issuers =

@@ -81,7 +81,7 @@ public final class GatedRoutes {
     private static boolean isExempt(String route, Request request) {
         return switch (route) {
             // Lets other members open this member's event stream even while it waits for a schema
-            // upgrade: without that stream, they do not forward changing requests to it.
+            // upgrade: without that stream, they forward only `GET` requests to it.
             case "GET /1.0/events" -> request.caller().isMember();
             case "DELETE /1.0/cluster/members/{name}" -> RemovalProcedure.isForced(request);
             default -> false;

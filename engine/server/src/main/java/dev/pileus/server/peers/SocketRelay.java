@@ -139,8 +139,8 @@ final class SocketRelay implements SocketHandler {
 
         @Override
         public void onOpen(WebSocket far) {
-            // Requests no message yet; the default implementation would request one before the
-            // client is connected.
+            // Reads nothing from the other member's websocket yet; the default implementation would
+            // request its first message before the client is connected.
         }
 
         @Override

@@ -67,8 +67,8 @@ public final class StarlarkException extends RuntimeException {
         return Objects.requireNonNull(super.getMessage());
     }
 
-    /// Returns the source position of the innermost expression or statement that failed; empty if
-    /// no code of the program was running.
+    /// Returns the source position of a syntax error, or of the innermost expression or statement
+    /// that failed; empty for an error raised while no code of the program was running.
     public Optional<SourcePosition> position() {
         return Optional.ofNullable(position);
     }
