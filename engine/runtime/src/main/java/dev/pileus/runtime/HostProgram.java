@@ -116,8 +116,8 @@ public final class HostProgram {
 
     /// Drains one output stream in the background, so that the program never blocks on a full pipe.
     private static final class Reading {
-        /// The number of waits for the end of the output. Many short waits are used, so that a
-        /// stall of the host consumes only one of them.
+        /// The maximum number of 50 ms waits for the end of the program's output. With a single
+        /// long wait, a pause of the whole host could use up the timeout before the output is read.
         private static final int DRAIN_WAITS = 40;
 
         private static final Duration DRAIN_WAIT = Duration.ofMillis(50);

@@ -25,7 +25,8 @@ public record KeyDescription(
         return summary.startsWith(IGNORED);
     }
 
-    /// Returns false for a key that is stored, but refused where it would take effect.
+    /// Returns whether this server implements the key. An unsupported key, such as `dns.search`,
+    /// can be saved in a configuration, but applying that configuration fails.
     public boolean isSupported() {
         return !summary.startsWith(UNSUPPORTED);
     }

@@ -32,7 +32,8 @@ public final class Options {
                 .map(Map.Entry::getValue);
     }
 
-    /// Returns the keys that are listed by name.
+    /// Returns the allowed configuration keys that were added by exact name, without those allowed
+    /// by a pattern such as `user.*`.
     public Set<String> names() {
         return keys.keySet();
     }

@@ -59,8 +59,9 @@ public final class SnapshotSchedule {
 
     private static CronExpression entry(String part, long id) {
         var alias = ALIASES.get(part);
-        // Derives an alias's minute and hour from the ID. Both factors are coprime to their
-        // modulus, so consecutive IDs are spread evenly.
+        // Spreads aliases such as `@daily` over the day by computing their minute and hour from the
+        // instance's or volume's ID. The multipliers 37 and 7 are coprime to 60 and 24, so
+        // consecutive IDs are spread evenly.
         var cron =
                 alias == null ? part : String.format(Locale.ROOT, alias, id * 37 % 60, id * 7 % 24);
         return CronExpression.parse(cron);

@@ -4,9 +4,9 @@ import dev.pileus.api.ApiException;
 import java.util.List;
 import java.util.Map;
 
-/// Rejects a new or changed volume size that is too small to hold anything, which usually lacks its
-/// unit. The ordinary validation accepts such a size, so that a stored one blocks no start, copy or
-/// other change. Malformed sizes are left to that validation.
+/// Rejects a volume size below 1 MiB, other than 0, which usually lacks its unit. Checks only new
+/// or changed sizes, so that a stored one blocks no start, copy or other change. Malformed sizes
+/// are left to the validation of the keys.
 public final class VolumeSizes {
     /// The smallest size in bytes, apart from 0, which means no limit.
     private static final long SMALLEST = 1 << 20;

@@ -128,7 +128,7 @@ public final class Placement {
         /// Any eligible member.
         record Anywhere() implements PlacementTarget {}
 
-        /// The named member.
+        /// A request to place the instance on one specific member: `?target=NAME`.
         record OnMember(String name) implements PlacementTarget {}
 
         /// Any eligible member of the named cluster group.
@@ -170,7 +170,8 @@ public final class Placement {
             ALL,
             /// Chosen only if the target names the member or one of its groups.
             GROUP,
-            /// Chosen only if the target names the member.
+            /// `scheduler.instance=manual`: the member gets an instance only if `?target=` names
+            /// that member.
             MANUAL
         }
 

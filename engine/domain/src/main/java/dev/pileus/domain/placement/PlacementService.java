@@ -144,7 +144,8 @@ public final class PlacementService {
     /// Counts the instances on each member.
     @FunctionalInterface
     public interface InstanceCounts {
-        /// Returns the counts by member id; members without instances may be omitted.
+        /// Returns the number of instances on each member, by member id; members without instances
+        /// may be omitted.
         Map<Long, Integer> byMember(Reader reader);
     }
 }

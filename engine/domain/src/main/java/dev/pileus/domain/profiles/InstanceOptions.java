@@ -51,8 +51,9 @@ public final class InstanceOptions {
     /// environment string.
     private static final int LONGEST_VARIABLE = 100_000;
 
-    /// The maximum total size in bytes of an instance's `environment.*` keys and values. The kernel
-    /// allows 2 MiB for a program's environment and arguments together.
+    /// The maximum total size in bytes of the `environment.*` keys and values in an instance's
+    /// local configuration. The kernel allows 2 MiB for a program's environment and arguments
+    /// together.
     private static final int LARGEST_ENVIRONMENT = 1_000_000;
 
     private static final Pattern SOFT_AND_HARD =
@@ -61,8 +62,8 @@ public final class InstanceOptions {
 
     private static final int LONGEST_RAW = 64_000;
 
-    /// The maximum size of an instance's or profile's configuration in characters, since members
-    /// keep the configurations in use in memory.
+    /// The maximum size in characters of a profile's configuration, or of an instance's without its
+    /// `volatile.*` and `image.*` keys, since members keep the configurations in use in memory.
     private static final int LARGEST = 1 << 20;
 
     /// The maximum number of `linux.sysctl.*` keys in a configuration, since each one is tested on
@@ -128,8 +129,9 @@ public final class InstanceOptions {
                             "cloud-init.network-config",
                             "cloud-init.user-data",
                             "cloud-init.vendor-data")
-                    // Accepts these keys without effect: they only configure features that cannot
-                    // be enabled on this server.
+                    // Accepts the options of the NVIDIA runtime, mount interception and live
+                    // migration without effect, since those features cannot be enabled on this
+                    // server.
                     .keys(
                             anything(),
                             "nvidia.driver.capabilities",

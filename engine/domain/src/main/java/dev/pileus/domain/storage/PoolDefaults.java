@@ -64,7 +64,8 @@ public record PoolDefaults(String pool, String driver, Map<String, String> keys)
         return !WITHOUT_QUOTAS.contains(driver);
     }
 
-    /// Returns the default size in bytes; 0 if there is none.
+    /// Returns the pool's `volume.size`, the default size of new volumes, in bytes; 0 if it is not
+    /// set.
     public long size() {
         return Sizes.parse(keys.getOrDefault("size", "")).orElse(0);
     }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Supplies the pool-specific behavior for the two-phase creation in `DefinitionsService`:
-/// validation, and delegation to the storage drivers.
+/// Supplies the pool-specific behavior with which `DefinitionsService` creates, changes and deletes
+/// storage pools: validation, and delegation to the storage drivers.
 final class PoolKind implements DefinitionKind {
     static final String ENTITY = "storage-pool";
 
@@ -177,8 +177,8 @@ final class PoolKind implements DefinitionKind {
     @Override
     public void delete(Definition pool, Map<String, String> config) {
         var driver = driver(pool.type());
-        // Deletes image volumes only if the pool was created with this configuration: after a
-        // failed creation, it may name the storage of another pool.
+        // Deletes image volumes only if the pool was created successfully with this configuration.
+        // The configuration of a failed creation may point to another pool's storage.
         var created =
                 pool.parts().stream()
                         .anyMatch(part ->

@@ -49,8 +49,8 @@ final class PoolOptions {
                                 checkGrowth(
                                         present.getOrDefault(key, ""),
                                         wanted.getOrDefault(key, ""));
-                        // Allows changes to these keys, which are read only when the pool is
-                        // created.
+                        // Accepts changes to `source.wipe` and `volatile.initial_source`: they have
+                        // no effect once the pool is created.
                         case "source.wipe", "volatile.initial_source" -> {}
                         default -> throw fixed(key);
                     }

@@ -18,7 +18,8 @@ import java.util.Set;
 ///
 /// A `snapshot` argument that may be [#CURRENT] selects the volume's own files.
 public interface VolumeDriver {
-    /// Stands for a volume's own files in the place of a snapshot's name.
+    /// The value for a `snapshot` parameter that selects the volume's current files instead of a
+    /// snapshot.
     String CURRENT = "";
 
     Set<PoolFeature> features();
@@ -54,9 +55,9 @@ public interface VolumeDriver {
         }
     }
 
-    /// Renames a volume with its snapshots, unmounting it first if necessary. One of the two names
-    /// is temporary. If the daemon dies half way, the temporary volume exists, and renaming it to
-    /// the other name reunites the volume and its snapshots.
+    /// Renames a volume with its snapshots, unmounting it first if necessary. Either `from` or `to`
+    /// is a temporary name. If the daemon dies half way, a volume with the temporary name exists;
+    /// renaming it to the permanent name puts the volume and all its snapshots under that name.
     ///
     /// @param to must not exist
     void rename(VolumeName from, VolumeName to);
@@ -132,8 +133,9 @@ public interface VolumeDriver {
     /// @throws dev.pileus.api.ApiException 400 if the driver cannot apply that size
     void resize(VolumeName volume, long bytes);
 
-    /// Returns whether volumes may have no quota, or a quota below their usage. If so, a copy gets
-    /// its quota only after it is filled, so that a full volume always fits.
+    /// Returns whether the driver can create a volume without a quota, and set a quota later even
+    /// if the volume already exceeds it. If so, a copy gets its quota only after it is filled, so
+    /// that a full volume always fits.
     default boolean hasSoftQuotas() {
         return false;
     }

@@ -24,18 +24,19 @@ public final class VolumeMoves {
         this.database = database;
     }
 
-    /// Gives a volume its temporary name, so that it cannot change before the move. Does nothing if
-    /// it is missing.
+    /// Renames a volume to its temporary name before a move, so that no instance can find it by
+    /// name and write to it. Does nothing if the volume is missing.
     ///
-    /// @param held the lock of the object that owns it
+    /// @param held the lock of the instance or custom volume that owns it
     public void setAside(Held held, PoolVolume volume) {
         volume.moveTo(aside(held.row(), volume));
     }
 
     /// Copies a volume to its temporary name in another pool, in preparation for [#move]. On
-    /// failure, deletes the copy and restores the original.
+    /// failure, deletes the copy and restores the original's name.
     ///
-    /// @param from the original name, even if already set aside
+    /// @param from the source volume under its permanent name, even if [#setAside] has already
+    ///     given it its temporary name
     /// @param snapshots the snapshots to take along, oldest first
     public void copy(
             Held held,

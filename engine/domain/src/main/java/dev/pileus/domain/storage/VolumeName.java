@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 
 /// Names a volume within its pool.
 ///
-/// @param name a handle, an image's fingerprint, or a temporary name of the form `.PURPOSE.ROW`; up
-///   to 255 bytes of any characters but slashes and white space
+/// @param name the project-qualified name of an instance or custom volume, an image's fingerprint,
+///     or a temporary name of the form `.PURPOSE.ROW`; up to 255 bytes of any characters but
+///     slashes and white space
 public record VolumeName(Kind kind, String name) {
     private static final Pattern TEMPORARY = Pattern.compile("\\.[a-z]+\\.(\\d{1,18})");
 
@@ -28,8 +29,9 @@ public record VolumeName(Kind kind, String name) {
         REFRESH,
         /// Marks a volume or snapshot that is being renamed, moved or deleted.
         MOVING,
-        /// Marks an empty volume which records that its instance may be frozen for a snapshot, or a
-        /// temporary snapshot that is being exported.
+        /// Marks a temporary snapshot that is being exported. Also marks the empty marker volume
+        /// that exists while an instance is frozen for a snapshot, so that crash recovery unfreezes
+        /// the instance.
         SNAPSHOT,
         /// Marks a volume that holds the files from before a restore. Only earlier releases create
         /// it.

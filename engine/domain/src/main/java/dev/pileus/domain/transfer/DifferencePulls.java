@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /// an index of its files ([Pull]); the source member sends each difference ([Part]) before it
 /// answers that request. So neither keeps any state beyond one request. Thread-safe.
 public final class DifferencePulls {
-    /// Stands for a volume's own files among the row IDs of its snapshots.
+    /// The value in a list of snapshot row IDs that selects the volume's current files instead of a
+    /// snapshot.
     public static final long OWN_FILES = 0;
 
     /// The longest wait for a volume's lock. It ends the deadlock of two volumes that are refreshed
@@ -61,8 +62,9 @@ public final class DifferencePulls {
 
     /// The source volume of a pull, identified by database row IDs, which survive a rename.
     ///
-    /// @param parts its snapshots, oldest first, and then the one that becomes the receiver's own
-    ///   files; [#OWN_FILES] for the volume itself
+    /// @param parts the IDs of the snapshots to copy, oldest first, followed by one ID that selects
+    ///     the receiving volume's new contents: a snapshot's, or [#OWN_FILES] for the source's
+    ///     current files
     public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
         public Origin {
             parts = List.copyOf(parts);
@@ -82,7 +84,8 @@ public final class DifferencePulls {
                 throws InterruptedException;
     }
 
-    /// Finds this member's volumes of one kind, under their locks.
+    /// Looks up a source volume of a pull on this member, either among the instances or among the
+    /// custom volumes. Called under that instance's or volume's lock.
     @FunctionalInterface
     public interface VolumeFinder {
         /// Returns the volume with this database row ID.
@@ -96,7 +99,8 @@ public final class DifferencePulls {
 
     private record Offer(KeyedLocks locks, VolumeFinder finder) {}
 
-    /// Lets members pull from this member's volumes of one kind.
+    /// Lets cluster members copy the files and snapshots of this member's volumes of the given
+    /// type, such as instance or custom volumes.
     public void offer(VolumeName.Kind kind, KeyedLocks locks, VolumeFinder finder) {
         offers.put(kind, new Offer(locks, finder));
     }
@@ -115,7 +119,7 @@ public final class DifferencePulls {
     /// Copies the snapshots and files of a source volume into a local volume with a temporary name,
     /// transferring only differences.
     ///
-    /// @param snapshots the names for all of the origin's parts but the last
+    /// @param snapshots the names to give to the copied snapshots, oldest first
     public void pull(Origin origin, PoolVolume volume, List<String> snapshots)
             throws InterruptedException {
         var request = new Pull(ids.get().toString(), here.id(), origin);

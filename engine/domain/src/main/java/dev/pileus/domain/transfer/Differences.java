@@ -8,17 +8,20 @@ import java.nio.file.Path;
 /// carry a format version and detect damage. Owners, modes, times, links, devices, holes and
 /// extended attributes are preserved, and no symbolic link is ever followed. Thread-safe.
 public interface Differences {
-    /// Returns a sender whose first difference replaces all that the receiver has.
+    /// Returns a sender that assumes nothing about the receiving directory: its first stream holds
+    /// the whole tree and replaces any files that are there.
     Sender toEmpty();
 
-    /// Returns a sender for a receiver that has files already.
+    /// Returns a sender for a receiving directory that already has files.
     ///
-    /// @param description the receiver's [#describe]; it is read to its end
-    /// @throws IOException if it cannot be read; damage fails the first difference
+    /// @param description the index of those files, from [#describe]; it is read to its end
+    /// @throws IOException if the index cannot be read; a corrupt index is reported only when the
+    ///     first difference is sent
     Sender to(InputStream description) throws IOException;
 
-    /// Opens a stream with the index of a directory tree, which the sender passes to [#to]. Reads
-    /// all files, which must not change until the last difference has been applied.
+    /// Opens a stream with the index of the receiving directory tree, from which the sending side
+    /// ([#to]) computes what to send. Reads all files, which nothing else may change until the
+    /// transfer has ended.
     InputStream describe(Path folder);
 
     /// Applies the next difference of a sender, durably. A failure leaves the tree incomplete.
@@ -49,8 +52,9 @@ public interface Differences {
     /// Computes successive differences for one receiver, and remembers what it has been sent. Not
     /// thread-safe.
     interface Sender extends AutoCloseable {
-        /// Opens the difference between what the receiver has and a tree. It must be read to its
-        /// end, closed and applied before the next one. Reading fails if a file is unreadable.
+        /// Opens a stream of the changes that make the receiver's copy equal to a directory tree.
+        /// The stream must be read to its end, closed and applied before this method is called
+        /// again. Reading fails if a file is unreadable.
         InputStream next(Path folder, Pass pass);
 
         @Override

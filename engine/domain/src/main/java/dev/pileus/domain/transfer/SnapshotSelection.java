@@ -23,10 +23,10 @@ public record SnapshotSelection<S>(List<S> missing, List<S> surplus) {
         return new SnapshotSelection<>(List.of(), List.of());
     }
 
-    /// Compares the snapshots of two volumes.
+    /// Compares the snapshots of a refresh's source and target.
     ///
-    /// @param excludeOlder whether to leave out the snapshots that are not newer than the newest
-    ///   common one, unless they replace one of their name
+    /// @param excludeOlder if true, copies a missing snapshot only if it is newer than the newest
+    ///     snapshot that both have, or if the target has a different snapshot of the same name
     public static <S> SnapshotSelection<S> of(
             List<S> source,
             List<S> target,

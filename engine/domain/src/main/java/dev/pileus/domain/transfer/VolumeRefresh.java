@@ -21,7 +21,8 @@ public final class VolumeRefresh {
     /// The steps of a refresh that differ between instances and custom volumes, and between kinds
     /// of sources.
     public interface RefreshSteps {
-        /// Brings the clone up to date: first the new snapshots, then the files.
+        /// Writes the source's new snapshots, and then its files, into the temporary clone of the
+        /// volume that is being refreshed.
         void fetch(PoolVolume clone) throws InterruptedException;
 
         /// Checks, just before the refresh commits, that the volume may still be replaced; throws
@@ -37,13 +38,15 @@ public final class VolumeRefresh {
         void record(String snapshot, Taking take) throws InterruptedException;
     }
 
-    /// Brings a clone up to date, from this cluster or another server.
+    /// The source of a `copy --refresh`, in this cluster or on another server. It writes the new
+    /// snapshots and files into a temporary clone of the target volume.
     @FunctionalInterface
     public interface RefreshSource {
         /// Writes the new snapshots, oldest first, and then the files.
         void update(PoolVolume clone, List<String> snapshots) throws InterruptedException;
 
-        /// Returns a source that cannot write more than the volume's quota to its clone.
+        /// Returns a `RefreshSource` that first applies the target volume's quota to the temporary
+        /// clone, so that the transfer cannot write more than that.
         default RefreshSource within(VolumeSettings settings) {
             return (clone, snapshots) -> {
                 if (settings.size() > 0) {

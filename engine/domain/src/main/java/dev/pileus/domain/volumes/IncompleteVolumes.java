@@ -94,7 +94,8 @@ public final class IncompleteVolumes {
     /// Checks the size against the pool and the project's limits, inserts the row of a volume that
     /// has no files yet, and returns it as stored.
     ///
-    /// @param replaced the row ID of the volume that moves into the new row's place
+    /// @param replaced the row ID of the volume being moved, if the new row only reserves its
+    ///     target name, so that its size is not counted twice; otherwise 0
     StoredVolume insert(
             Function<Reader, StoredVolume> drawing,
             Map<String, String> sourceConfig,

@@ -170,7 +170,8 @@ public record StoredVolume(
             return named(volume + "/" + name);
         }
 
-        /// Returns the API representation, named without the volume's name as a prefix.
+        /// Returns the snapshot's API representation, named `SNAPSHOT` rather than
+        /// `VOLUME/SNAPSHOT`.
         public VolumeSnapshot shown() {
             return named(name);
         }

@@ -187,8 +187,8 @@ public final class VolumeCopying {
                 database.readLatest(reader -> {
                     Projects.known(reader, project).demandPool(wanted.pool());
                     var owner = Volumes.owner(reader, inProject);
-                    // Ignores the source's location on a standalone server, whose location can have
-                    // several names.
+                    // Ignores the request's source `location` on a standalone server: there is only
+                    // one member, and clients may name it in several ways, such as `none`.
                     var target = here.isClustered() ? wanted.location() : "";
                     var near =
                             target.isEmpty()

@@ -162,9 +162,10 @@ public final class VolumeCustody {
                 .build();
     }
 
-    /// Revokes an offline member's access to a volume, even if its instances use it.
+    /// Revokes an offline member's access to a volume on a shared pool by fencing, even if its
+    /// instances use the volume.
     ///
-    /// @throws ApiException unless that is proved
+    /// @throws ApiException unless it is confirmed that the member can no longer write
     public void revoke(StoredVolume volume, long member) {
         var files = places.of(volume);
         if (files.has(PoolFeature.MULTI_MOUNT)) {
@@ -295,14 +296,15 @@ public final class VolumeCustody {
     /// Tells which instances of this member may need their volumes.
     @FunctionalInterface
     public interface Activity {
-        /// Returns whether the instance is up, or locked as for a start.
+        /// Returns whether the instance's container is up, or an operation such as a start holds
+        /// the instance's lock.
         boolean isActive(StoredInstance instance);
 
         /// Returns an `Activity` that counts an instance as active while it is locked or its
         /// container is up.
         static Activity of(Containers containers, KeyedLocks locks) {
-            // Checks the lock first: if a start finishes between the two checks, the container is
-            // seen as up.
+            // Checks the instance's lock before its container's state, so that a start that
+            // finishes between these two checks is not missed.
             return instance ->
                     locks.isBusy(instance.id()) || containers.power(instance.handle()).isUp();
         }

@@ -76,8 +76,9 @@ public final class VolumeRelocation {
                 BackgroundTask.of(
                                 "Moving storage volume",
                                 progress ->
-                                        // Locks the placeholder too, or recovery could delete it as
-                                        // abandoned.
+                                        // Locks both the volume and the incomplete row that
+                                        // reserves its target name, or recovery could delete that
+                                        // row as abandoned.
                                         work.alone(
                                                 reserved.id(),
                                                 _ ->
@@ -122,7 +123,8 @@ public final class VolumeRelocation {
                         .with("old_name", which.name()));
     }
 
-    /// Deletes the placeholder row, unless the moved volume has replaced it.
+    /// Deletes the incomplete row that reserves the target name of a failed move, unless the moved
+    /// volume has already taken that name.
     private void release(StoredVolume reserved) {
         database.change(reader ->
                 Volumes.on(

@@ -244,8 +244,8 @@ final class VolumesRepository {
                 .build();
     }
 
-    /// Returns a guard that makes its batch fail if two members have given a volume of a shared
-    /// pool this name.
+    /// Returns a guard that fails its batch if the volume's name is not unique in its pool and
+    /// project, as when two members concurrently create volumes of the same name in a shared pool.
     private static Batch unique(StoredVolume volume) {
         return Batch.builder()
                 .one(

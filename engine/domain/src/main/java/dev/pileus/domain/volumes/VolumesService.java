@@ -92,7 +92,8 @@ public final class VolumesService {
         return database.read(reader -> known(reader, pool, project, name, target));
     }
 
-    /// Returns the complete custom volumes that this member stores or, on shared pools, holds.
+    /// Returns the complete custom volumes that this member manages: those on its local pools, and
+    /// those on shared pools that are currently assigned to it.
     public List<StoredVolume> local() {
         return database.read(Volumes::all).stream()
                 .filter(StoredVolume::whole)
@@ -269,10 +270,11 @@ public final class VolumesService {
         }
     }
 
-    /// Reloads a volume by name; 404 if it is gone, or another volume has taken the name; 409 if
-    /// another member holds it now.
+    /// Reloads a volume by name; 404 if it is gone, or another volume has taken the name; 409 if it
+    /// is on a shared pool and another member has taken it over.
     ///
-    /// @param which matched by name alone if it is new and its id is 0
+    /// @param which the volume as read earlier; if it is a new one with id 0, any volume of its
+    ///     name matches
     static StoredVolume again(Reader reader, StoredVolume which) {
         return Volumes.on(reader, which.member(), which.pool(), which.project(), which.name())
                 .filter(found -> which.id() == 0 || which.id() == found.id())
@@ -280,9 +282,8 @@ public final class VolumesService {
                 .orElseThrow(Volumes::unknown);
     }
 
-    /// Reloads a volume by id, even if it has been renamed.
-    ///
-    /// @param which matched by name if it is new and its id is 0
+    /// Reloads a volume by id, even if it has been renamed. A new volume, whose id is still 0, is
+    /// looked up by name instead.
     static StoredVolume latest(Reader reader, StoredVolume which) {
         if (which.id() == 0) {
             return again(reader, which);

@@ -151,7 +151,7 @@ final class WarningsRepository {
             this.word = word;
         }
 
-        /// Returns the code stored in the database.
+        /// Returns the number that represents this warning status in the column `warnings.status`.
         int number() {
             return number;
         }

@@ -86,9 +86,10 @@ final class BackupCheck implements TarCheck.Visitor {
         }
     }
 
-    /// Checks a file and writes its spans to standard output; the entry point of the child JVM.
+    /// Checks a backup archive and writes to standard output the byte ranges of the uncompressed
+    /// tarball that hold the volume and each snapshot; the entry point of the child JVM.
     ///
-    /// @param arguments the file's path and the name of its compression format
+    /// @param arguments the archive's path and the name of its compression format
     static void main(String... arguments) throws IOException {
         try {
             var found = here(Path.of(arguments[0]), Compression.valueOf(arguments[1]));
@@ -106,7 +107,8 @@ final class BackupCheck implements TarCheck.Visitor {
         }
     }
 
-    /// Checks a file in the current JVM.
+    /// Checks a backup archive for unsafe entries in the current JVM, and returns the byte ranges
+    /// of the uncompressed tarball that hold the volume and each snapshot.
     static List<Span> here(Path file, Compression compression) {
         var check = new BackupCheck(file);
         TarCheck.backup(file, compression, check);
