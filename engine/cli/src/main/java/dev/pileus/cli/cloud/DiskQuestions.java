@@ -61,8 +61,9 @@ final class DiskQuestions {
                             question.formatted(host.name()),
                             text(usual),
                             text -> complaint(words(text), taken, most));
-            // Restarts the loop file numbering after those already chosen, since a repeated set-up
-            // finds a loop file by its number.
+            // Numbers loop files from the same start in every attempt, after those already chosen.
+            // The numbers must be stable, since a repeated set-up identifies a loop file by its
+            // number.
             loopFiles = (int) taken.stream().filter(DiskChoice::isLoopFile).count();
             var chosen = words(answer).stream().flatMap(word -> choices(word).stream()).toList();
             if (chosen.stream().filter(DiskChoice::wipe).allMatch(this::confirmWipe)) {

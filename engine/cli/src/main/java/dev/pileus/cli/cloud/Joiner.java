@@ -30,8 +30,9 @@ final class Joiner {
     void run(Dialogue dialogue) {
         introduce();
         if (hasJoined()) {
-            // Offers to continue the set-up although this server is a member: an initiator whose
-            // last call was lost still needs it.
+            // Offers to continue although this server is a member: the set-up may be unfinished on
+            // another server that missed the initiator's final call, and continuing it needs all
+            // members.
             report.line(self.name() + " is already a member of a cluster.");
             if (!dialogue.confirm("Is its set-up unfinished, and to be continued?", false)) {
                 throw new CommandException("Nothing was changed");

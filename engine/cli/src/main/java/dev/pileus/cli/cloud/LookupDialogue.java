@@ -43,7 +43,8 @@ final class LookupDialogue {
     /// the user enters an empty line.
     ///
     /// @param port the default port for typed addresses
-    /// @param noneNeeded whether the set-up has a server even if none is found
+    /// @param noneNeeded whether an empty result is acceptable, because this computer itself
+    ///     becomes a member
     /// @return the servers that know the passphrase
     List<Candidate> ask(Dialogue dialogue, int port, boolean noneNeeded) {
         report.heading(

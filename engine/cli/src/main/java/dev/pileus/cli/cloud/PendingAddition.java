@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A file with the names of the servers that this member has begun, but not finished, adding to the
-/// cluster. The cluster lists a server as soon as it has joined, so a repeated `cloud init` could
-/// not tell otherwise that its disks are still to be set up.
+/// cluster. The cluster lists a server as soon as it has joined, so without this file a repeated
+/// `cloud init --preseed` could not tell that its disks are still to be set up.
 record PendingAddition(Path file) {
     private static final String VERSION = "version 1";
 

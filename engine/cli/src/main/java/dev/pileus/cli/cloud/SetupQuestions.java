@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks for the settings of a new cluster (local pool, Ceph, network, disks), each with a default.
-/// When servers are added to an existing cluster, asks only for their disks, uplinks and failure
-/// domains.
+/// Asks for the settings of a new cluster, such as the local pool, Ceph, network and disks, each
+/// with a default. When servers are added to an existing cluster, asks only for their disks,
+/// uplinks and failure domains.
 final class SetupQuestions {
     private static final String NONE = "none";
 

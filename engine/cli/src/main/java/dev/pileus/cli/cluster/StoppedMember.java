@@ -79,8 +79,9 @@ final class StoppedMember implements AutoCloseable {
         return new MemberList(members);
     }
 
-    /// Returns the member list that came from another member, with the voters and stand-bys
-    /// replaced by this member's own entries for them. The other entries get an empty address.
+    /// Completes this member's member list from `other`, the list of another member. Voters and
+    /// stand-bys keep their locally stored entries; all remaining members are taken from `other`,
+    /// with an empty address.
     MemberList extended(MemberList other) {
         var holders = new MemberList(local.holders());
         return new MemberList(
@@ -89,8 +90,8 @@ final class StoppedMember implements AutoCloseable {
                         .toList());
     }
 
-    /// Returns the entry of a member not known locally with an empty address, so that any address
-    /// in the edit counts as a change.
+    /// Returns a copy of a member's entry with an empty address. Used for members that the local
+    /// database does not list, so that any address in the edit counts as a change.
     private static Entry unknown(Entry member) {
         return new Entry(member.id(), member.name(), "", member.role());
     }

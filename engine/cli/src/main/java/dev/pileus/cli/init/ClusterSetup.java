@@ -151,8 +151,8 @@ final class ClusterSetup {
                 case OperationOutcome.StillRunning running ->
                         throw new CommandException(
                                 "it still goes on after " + TIMEOUT.toMinutes() + " minutes");
-                // Checks whether the server is clustered, since a daemon that rebinds its listeners
-                // may lose the operation.
+                // The daemon may lose the bootstrap or join operation when it rebinds its
+                // listeners, so this judges success by whether the server is clustered.
                 case OperationOutcome.Forgotten forgotten -> {
                     if (!member.cluster().get().enabled()) {
                         throw new CommandException("the server does not say why; see its log");

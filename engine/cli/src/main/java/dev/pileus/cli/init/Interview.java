@@ -113,7 +113,8 @@ final class Interview {
         return preseed(null);
     }
 
-    /// Adds a pool; the last one that can hold instances gets the default profile's root disk.
+    /// Adds a storage pool to the preseed. If the pool can hold instances, puts the default
+    /// profile's root disk on it, replacing an earlier choice.
     private void addPool(Preseed.PoolSeed pool) {
         pools.add(pool);
         if (StorageQuestions.holdsInstances(pool.driver())) {

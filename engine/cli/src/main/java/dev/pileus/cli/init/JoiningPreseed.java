@@ -11,12 +11,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// A preseed that joins a cluster. The member gets its pools, networks, profiles and other entities
-/// from the cluster, so the ones that the preseed lists are not created.
+/// A preseed that joins a cluster. The pools, networks, profiles and other entities that it lists
+/// are not created, since the member gets them from the cluster.
 ///
-/// With a `server_address` they are ignored, as by Incus and LXD: a pool `source` that those never
-/// use must not be formatted here. Without one, the preseed has the form of LXD 3.0, in which the
-/// listed pools and networks hold this member's own keys.
+/// If the preseed has a `server_address`, they are ignored entirely, as Incus and LXD do. Otherwise
+/// Pileus could format a disk, named as a pool's `source`, that those servers would leave
+/// untouched.
+///
+/// A preseed without `server_address` has the form of LXD 3.0: its pools and networks supply the
+/// member-specific keys.
 record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
     /// Wraps a preseed that joins a cluster; returns empty for any other preseed.
     static Optional<JoiningPreseed> of(Preseed preseed) {

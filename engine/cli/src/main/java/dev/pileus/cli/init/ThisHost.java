@@ -129,8 +129,8 @@ final class ThisHost implements InitEnvironment {
                 .orElse(InterfaceKind.MISSING);
     }
 
-    /// Redeems a join token at the cluster, authenticating with the member's own key file. Read
-    /// access to that file is enough to act as the member.
+    /// Redeems a join token at the cluster on behalf of the member. Authenticates with the member's
+    /// own TLS key, so it needs only read access to that key file.
     @Override
     public Invitation redeem(JoinToken token) {
         var target = TargetMember.of(token);

@@ -90,8 +90,8 @@ final class SandboxFolder {
         try {
             make(folder);
             try (var channel = FileChannel.open(lock(), CREATE, WRITE)) {
-                // Also fails if the lock file is gone, which means that a `down --delete` has just
-                // finished.
+                // Refuses to run if another command holds the lock, or if a `down --delete` has
+                // just removed the lock file.
                 if (channel.tryLock() == null || !Files.exists(lock())) {
                     throw new CommandException("another command works on the sandbox in " + folder);
                 }
