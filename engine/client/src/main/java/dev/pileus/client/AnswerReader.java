@@ -95,7 +95,8 @@ final class AnswerReader {
         }
     }
 
-    /// Returns the envelope without its metadata, and leaves all of its bytes in `json`.
+    /// Parses the type and error fields of a response's JSON envelope, skipping its metadata.
+    /// Copies the whole response body into `json`, so that the metadata can be read later.
     private Envelope envelope(Response response, Buffer json) throws IOException {
         try (InputStream body = new LimitedInput(copying(response.body().source(), json), LIMIT)) {
             var head = Json.mapper().readValue(body, Head.class);

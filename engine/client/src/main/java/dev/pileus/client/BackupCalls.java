@@ -83,6 +83,7 @@ public final class BackupCalls {
     /// replaced only then, and only its owner may read it.
     ///
     /// @param member the member that stores the volume; empty if only one has a volume of that name
+    /// @throws java.io.UncheckedIOException if the file cannot be written
     public void exportVolume(
             String project,
             String pool,
@@ -121,7 +122,9 @@ public final class BackupCalls {
     /// to `progress`.
     ///
     /// @param member the member to create the volume on; empty for the member that receives the
-    ///   upload
+    ///     upload
+    /// @param name empty for the name in the archive
+    /// @throws java.io.UncheckedIOException if the file cannot be read
     public Accepted importVolume(
             String project,
             String pool,

@@ -40,7 +40,8 @@ final class Calls {
         return new Calls(new Transport(transport.wire(), addresses), timeouts);
     }
 
-    /// Returns a copy that waits at least `answer`, for requests that do work on several hosts.
+    /// Returns a `Calls` with timeouts raised so that the server has at least the given time to
+    /// respond, for slow requests such as those that do work on several hosts.
     Calls withMinimumTimeout(Duration answer) {
         return new Calls(transport, timeouts.patient(answer));
     }

@@ -26,8 +26,8 @@ public final class EventStream implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("pileus-events").unstarted(this::run);
 
-    // The number of consecutive failed connection rounds, which sets the backoff. Accessed only by
-    // the stream's own thread.
+    // The number of consecutive connection rounds that failed or were short-lived, which sets the
+    // backoff. Accessed only by the stream's own thread.
     private int failedRounds;
 
     // Whether the stream has connected before, so that the next connection needs a resync. Accessed

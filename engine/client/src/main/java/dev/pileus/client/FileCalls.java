@@ -51,8 +51,9 @@ public final class FileCalls {
 
     private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
 
-    /// Matches the errors for creating a file in `/proc`, `/sys` and read-only directories.
-    /// Excludes a full disk, where the fallback of writing in place would destroy the old file.
+    /// Matches the errors of a directory that allows no new files, such as `/proc`, `/sys` or a
+    /// read-only one. On these errors an upload skips its temporary file and overwrites the target
+    /// in place. A full disk must not match, since overwriting would then destroy the old file.
     private static final Pattern CLOSED_FOLDER =
             Pattern.compile("(?i)not found|not exist|no such file|permi(ssion|tted)|read-only");
 
@@ -353,7 +354,9 @@ public final class FileCalls {
         new Transfer(calls, file("POST", path)).put(content, headers(entry));
     }
 
-    /// Deletes a file if the server can be reached, also after an interrupt.
+    /// Deletes the incomplete or temporary file of an upload from the instance, ignoring failures.
+    /// Suspends the thread's interrupt flag meanwhile, so that a cancelled upload is cleaned up
+    /// too.
     private void discard(String path) {
         boolean interrupted = Thread.interrupted();
         try {

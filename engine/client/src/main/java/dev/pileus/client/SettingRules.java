@@ -49,7 +49,8 @@ public final class SettingRules {
 
     private SettingRules() {}
 
-    /// The settings among `changes` that must not be sent. An empty value unsets a known key.
+    /// Returns the settings among `changes` that a server might reject, because the key is unknown
+    /// here or the value is invalid. An empty value, which unsets, is valid for any known key.
     public static List<InvalidSetting> check(Map<String, String> changes) {
         return changes.entrySet().stream()
                 .filter(change -> !isFine(change.getKey(), change.getValue()))

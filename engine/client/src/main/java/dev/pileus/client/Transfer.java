@@ -191,6 +191,7 @@ final class Transfer {
     /// Copies the response body to a stream, with a progress listener that knows the total size.
     ///
     /// @param sized creates the progress listener from the body's length, which is -1 if unknown
+    /// @throws UncheckedIOException if the stream cannot be written
     void fetchSized(OutputStream to, LongFunction<LongConsumer> sized) {
         try (var response = get()) {
             var progress = sized.apply(response.body().contentLength());

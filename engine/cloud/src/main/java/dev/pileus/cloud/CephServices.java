@@ -14,10 +14,10 @@ public interface CephServices {
     /// @throws CloudException if it does not answer, or does not trust this client
     CloudHost open(ClusterMember member);
 
-    /// Connects to the `cloud serve` service of the first Ceph member that answers, trying online
-    /// members first.
+    /// Connects to the `cloud serve` service of the first Ceph member that answers. Tries at most
+    /// six members, online ones first.
     ///
-    /// @throws CloudException with the first failure, if none does
+    /// @throws CloudException with the first failure, if none answers
     default CloudHost openAny(List<ClusterMember> members) {
         var marked =
                 members.stream()

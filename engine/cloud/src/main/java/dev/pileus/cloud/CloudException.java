@@ -2,8 +2,9 @@ package dev.pileus.cloud;
 
 import org.jspecify.annotations.Nullable;
 
-/// An expected failure on a server that is being set up or administered, or of the connection to
-/// it. Carries a localizable [Notice], which is sent over the network unchanged.
+/// An expected failure while setting up a cluster or administering Ceph, such as an error on a
+/// server or a lost connection to it. Carries a localizable [Notice], which is sent over the
+/// network unchanged.
 public final class CloudException extends RuntimeException {
     private final transient Notice notice;
     private final boolean connectionLost;

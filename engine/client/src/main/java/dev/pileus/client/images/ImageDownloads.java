@@ -77,9 +77,9 @@ public final class ImageDownloads {
             this(proxy, direct, toThisHost, "");
         }
 
-        /// Returns whether a URL is fetched through the given proxy. A forbidden address of this
-        /// host never is, since a proxy on this host could reach it; the direct socket then rejects
-        /// it.
+        /// Returns whether a URL is fetched through the given proxy. If connections to this host
+        /// are forbidden, returns false for a URL of this host, so that the direct socket rejects
+        /// it; a proxy running on this host would let it through.
         private boolean uses(String proxyUrl, HttpUrl url) {
             return !proxyUrl.isEmpty()
                     && HostAddress.tryParse(url.host())

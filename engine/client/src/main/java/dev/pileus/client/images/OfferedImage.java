@@ -56,9 +56,9 @@ public interface OfferedImage {
     /// Looks up a container image on a remote server.
     ///
     /// @param source the server, its protocol, and a name in `alias` or `fingerprint`; the name is
-    ///   tried as an alias first, then as a prefix of a fingerprint
-    /// @param architectures the names of those that an alias on a simplestreams server may stand
-    ///   for, best first; an alias that ends in `/ARCHITECTURE` chooses by itself
+    ///     tried as an alias first, then as a prefix of a fingerprint
+    /// @param architectures the acceptable architecture names, best first. Used only to resolve an
+    ///     alias on a simplestreams server, and ignored if the alias ends in `/ARCHITECTURE`
     /// @throws ImageNotOfferedException if the server has no such image, or several
     /// @throws IOException if the server fails or does not answer
     static OfferedImage find(
@@ -145,7 +145,8 @@ public interface OfferedImage {
                     : Optional.of(present(answer.get().metadata()).target());
         }
 
-        /// Returns a document; empty if the server lacks it or hides it from untrusted clients.
+        /// Fetches the JSON record of an image or alias from the REST API. Returns empty if the
+        /// server lacks it (404) or hides it from untrusted clients (403).
         private static <T> Optional<T> lookUp(ImageDownloads downloads, HttpUrl url, Class<T> type)
                 throws IOException {
             try {

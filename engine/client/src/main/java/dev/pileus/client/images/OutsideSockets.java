@@ -26,8 +26,8 @@ public final class OutsideSockets extends SocketFactory {
             var address = InetAddress.getByName(host);
             return isThisHost(address) || isNonCanonicalIpLiteral(host, address.getHostAddress());
         } catch (UnknownHostException e) {
-            // Checks only for an ambiguous IP literal if the name does not resolve, since the proxy
-            // may be able to resolve it.
+            // Allows a name that does not resolve here, since the proxy may resolve it. An
+            // ambiguous IP literal still counts as this host.
             return isNonCanonicalIpLiteral(host, "");
         }
     }

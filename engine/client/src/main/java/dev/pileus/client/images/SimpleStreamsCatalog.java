@@ -24,8 +24,8 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads a simplestreams catalog as a stream, one product at a time. Memory use does not grow with
 /// the number of products or versions: Ubuntu's catalog has tens of megabytes. Not thread-safe.
 final class SimpleStreamsCatalog {
-    /// The maximum total number of characters in the scalar fields of one JSON object of the
-    /// catalog.
+    /// The maximum total number of characters in the fields that are kept of one JSON object of the
+    /// catalog, such as a product or a file.
     static final int LONGEST_TEXT = 1 << 16;
 
     /// The maximum size of a catalog in bytes, which stops the reading of an endless response.

@@ -140,7 +140,8 @@ final class RemoteFinder {
         return rotated.stream().flatMap(address -> endpoint(address).stream()).distinct().toList();
     }
 
-    /// Parses an address; empty for the default unix socket if this machine has none.
+    /// Parses one address of a remote into an endpoint. A bare `unix://` stands for the local
+    /// daemon's socket; the result is empty if this machine has no such socket.
     private Optional<Endpoint> endpoint(String address) {
         return address.equals("unix://") || address.equals("unix:")
                 ? locations.socket().map(Endpoint.Unix::new)
@@ -237,7 +238,8 @@ final class RemoteFinder {
                     .map(file -> IdentityFiles.named(certificates, remote));
         }
 
-        /// Returns the file for a remote; empty if its name would escape the directory.
+        /// Returns the path of a remote's certificate file, such as `servercerts/NAME.crt`. Returns
+        /// empty if the remote's name, such as `../x`, would lead out of the given directory.
         private static Optional<Path> fileFor(String remote, Path directory, String suffix) {
             var file = directory.resolve(remote + suffix).normalize();
             return directory.normalize().equals(file.getParent())
