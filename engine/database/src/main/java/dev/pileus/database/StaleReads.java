@@ -10,15 +10,17 @@ import java.util.function.Supplier;
 /// majority is lost in between, that replica cannot catch up until the majority returns, and every
 /// ordinary read on it fails.
 public final class StaleReads {
-    /// The deadline for waiting, as a [System#nanoTime] value.
+    /// The [System#nanoTime] value until which reads in the scope wait for the local replica to
+    /// apply this member's own writes.
     private static final ScopedValue<Long> WAITS_UNTIL = ScopedValue.newInstance();
 
     private StaleReads() {}
 
-    /// Runs work whose reads wait for this member's writes only for a limited time, and then return
-    /// what the replica has.
+    /// Runs `work` and allows its reads to be stale after a timeout. Until then, a read waits for
+    /// the local replica to apply this member's writes; afterwards it returns the replica's current
+    /// data.
     ///
-    /// @param timeout for all reads of the work together
+    /// @param timeout shared by all reads of the work
     public static <T> T after(Duration timeout, Supplier<T> work) {
         return ScopedValue.where(WAITS_UNTIL, System.nanoTime() + timeout.toNanos())
                 .call(work::get);

@@ -84,8 +84,8 @@ public final class KeyedLocks {
             return row;
         }
 
-        /// Returns the proof of locking for a snapshot of the locked instance or volume, which the
-        /// same lock covers.
+        /// Returns a [Held] for the database id of a snapshot. A snapshot has no lock of its own:
+        /// the held lock of its instance or volume covers it.
         public Held snapshot(long id) {
             return new Held(id);
         }

@@ -45,8 +45,9 @@ final class LeaderClient {
         this.timeout = new RequestTimeout(settings.timing());
     }
 
-    /// Returns the deadline for a request that starts at this instant. If a leader is known, the
-    /// full timeout applies, since the leader may just be slow.
+    /// Returns the deadline for a request to the leader that starts at this instant. If a leader is
+    /// known, the full timeout applies, since the leader may just be slow. Without one, the timeout
+    /// shrinks to one election timeout as the outage lasts, so that requests fail quickly.
     Deadline deadline() {
         return known().isPresent() ? Deadline.in(settings.timing().timeout()) : timeout.begin();
     }

@@ -19,8 +19,9 @@ import java.util.OptionalLong;
 
 /// Handles the database requests of other members.
 final class MemberRequestHandler implements RequestHandler {
-    /// How long handling a request may wait; slightly shorter than the caller's timeout, so that
-    /// the caller receives the reason for a failure.
+    /// How long a proposal, a read index request, a query or a wait for a log index may take;
+    /// slightly shorter than the caller's timeout, so that the caller receives the reason for a
+    /// failure.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     static final Duration LONG_POLL = Duration.ofSeconds(8);
@@ -146,8 +147,8 @@ final class MemberRequestHandler implements RequestHandler {
         }
         var answer = out.toBytes();
         return answer.length > ChannelServer.LARGEST_ANSWER
-                // Returns an error result instead of a refusal, which would be retried on the next
-                // member.
+                // Reports the oversized result as a failed query instead of throwing: after an
+                // exception, the caller would repeat the query on the next member.
                 ? new ByteWriter().flag(false).text("the answer is too large").toBytes()
                 : answer;
     }

@@ -44,8 +44,8 @@ final class NodeProperties {
         var max = millis(timing.electionMax().toMillis());
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, min);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
-        // Shortens the first election timeout: at startup there is no known leader whose pause
-        // could be mistaken for a failure.
+        // Halves the first election timeout, or all but removes it for a sole voter: at startup
+        // there is no known leader whose pause could be mistaken for a failure.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, alone ? millis(5) : min.multiply(0.5));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(

@@ -36,7 +36,8 @@ final class Proposers {
     /// are dropped. Its retries arrive within seconds or never.
     private static final long REMEMBERED_ENTRIES = 100_000;
 
-    /// Idle proposers are dropped by the first write at or after each multiple of this log index.
+    /// The interval, in log entries, at which the stored outcomes of idle proposers (member
+    /// processes that have stopped writing) are dropped. The first write in each interval does so.
     private static final long SWEEP_ENTRIES = 4_096;
 
     private final Map<Long, Proposer> known = new HashMap<>();
@@ -116,8 +117,8 @@ final class Proposers {
 
     /// The deduplication state of a call.
     sealed interface Standing {
-        /// A write call that is not applied yet, though the current transaction may already contain
-        /// a copy.
+        /// A write call that is not applied yet. An earlier log entry of the same call, duplicated
+        /// by a retry, may already be in the current transaction.
         record Open() implements Standing {}
 
         /// A write call that was applied before, with its recorded outcome.

@@ -35,7 +35,8 @@ final class ReadIndex {
 
     /// Returns the read index. Succeeds only on the leader.
     ///
-    /// @param reported terms by member, each read after the read began
+    /// @param reported Raft terms that members have already reported, by member id; each must have
+    ///     been sampled after the database read started
     Submission await(Map<Long, Long> reported, Duration timeout) {
         try {
             var leadership =

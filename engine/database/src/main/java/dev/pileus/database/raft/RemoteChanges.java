@@ -75,8 +75,8 @@ final class RemoteChanges implements AutoCloseable {
             var signals = signal.count();
             if (lifecycle.readable().isPresent()) {
                 seen.set(NOTHING);
-                // Waits instead of polling while the local replica is readable; the signal is
-                // raised when it stops being readable.
+                // Does not poll while the local replica is readable. Sleeps until the [GroupSignal]
+                // is raised, which happens when the replica stops being readable.
                 signal.awaitAfter(signals, ATTEMPT);
                 continue;
             }

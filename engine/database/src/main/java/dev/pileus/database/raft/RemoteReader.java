@@ -66,8 +66,8 @@ final class RemoteReader {
         do {
             for (var member : candidates()) {
                 if (cause != null && deadline.passed()) {
-                    // Stops after the deadline: a call with a zero timeout would close a healthy
-                    // channel.
+                    // Tries no further member after the deadline: a call with a zero timeout would
+                    // close a healthy channel.
                     break;
                 }
                 try {

@@ -173,9 +173,11 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         leaderChanged();
     }
 
-    /// Redirects reads to other members until the local replica has applied a log index that they
-    /// report. The leader may have joined while this member was offline; without the newer data
-    /// this member would refuse it as untrusted.
+    /// Redirects this member's reads to other members until the local replica has applied the log
+    /// index that they report.
+    ///
+    /// The stale replica's trust store may lack the leader, if that joined while this member was
+    /// offline. This member would then refuse the leader as untrusted and never catch up.
     void missed(long index) {
         current()
                 .filter(LocalReplica::isReadable)

@@ -17,10 +17,12 @@ record ReplicaStatus(
         GroupConfiguration membership,
         int newestSchema,
         long applied) {
-    /// Returns the log index up to which another member must catch up to know this member's
-    /// membership, capped at this member's applied index. Without a leader, no replica reaches a
-    /// membership entry that is logged but not applied; if all members waited for it, none could
-    /// check a peer's certificate, and none would be elected.
+    /// Returns the log index that a lagging member must apply before it reads from its own replica
+    /// again: the index of the reported membership, capped at the reporter's applied index.
+    ///
+    /// The cap avoids a deadlock. An unapplied membership entry needs a leader to be applied, but
+    /// members that all wait for it cannot read the trust store, and so cannot authenticate each
+    /// other to elect one.
     long catchUpIndex() {
         return Math.min(membership.index(), applied);
     }
@@ -42,7 +44,8 @@ record ReplicaStatus(
         var leader = SubmissionCodec.optional(in.number());
         var newest = in.small();
         var membership = GroupConfiguration.decode(in);
-        // Falls back to the membership's index: release 88053788 does not send the applied index.
+        // Uses the membership's index as the applied index if the message lacks that field, as it
+        // does from members that run the older build of commit 88053788.
         var applied = in.hasMore() ? in.number() : membership.index();
         return new ReplicaStatus(leads, settled, leader, membership, newest, applied);
     }

@@ -243,8 +243,9 @@ public final class ReplicatedDatabase implements Database {
         return lifecycle.readable().map(local -> local.replica().schemaVersion());
     }
 
-    /// Migrates the schema to the newest version that all members support. A member that does not
-    /// answer counts with its announced version; without one it keeps the schema as it is.
+    /// Migrates the schema to the newest version that all members support. For a member that does
+    /// not answer, its announced version is assumed; if it has announced none, the schema is not
+    /// migrated.
     ///
     /// @param announced the newest version that each member last reported, by id
     /// @return the resulting schema version

@@ -265,7 +265,8 @@ public final class SqliteFile implements AutoCloseable {
 
     /// Aborts the statements of one connection after a deadline.
     private static final class TimeLimit extends ProgressHandler {
-        /// The SQLite virtual machine instructions between two checks: a few milliseconds.
+        /// The number of SQLite virtual machine instructions between two checks of the deadline;
+        /// they take a few milliseconds.
         private static final int STEPS = 100_000;
 
         private volatile long end;

@@ -100,9 +100,11 @@ public final class TornTail {
         return false;
     }
 
-    /// Returns the offset after the valid entry that begins at an offset, or [#NONE].
+    /// Returns the end offset of the log entry that begins at `start`, or [#NONE] if no valid entry
+    /// begins there.
     ///
-    /// @param searching whether the offset is a guess; most guesses then cost no checksum
+    /// @param searching whether the caller is scanning damaged data byte by byte; offsets without
+    ///     the entry's leading term tag are then rejected without computing a checksum
     private static int end(byte[] bytes, int start, boolean searching) {
         var length = 0L;
         var content = start;
