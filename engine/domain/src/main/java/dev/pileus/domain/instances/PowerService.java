@@ -121,12 +121,12 @@ public final class PowerService {
 
     /// Stops an instance for a client request, and deletes it if it is ephemeral.
     ///
-    /// @param hurried whether it was already killed while another operation held its lock; nothing
-    ///   is done then
+    /// @param hurried whether it was already killed while another operation held its lock; it is
+    ///   then stopped only if that operation was a restart
     private void stop(
             Held held, StoredInstance instance, InstanceStateChange change, boolean hurried)
             throws InterruptedException {
-        if (hurried) {
+        if (hurried && !power.power(instance).isUp()) {
             return;
         }
         var now = latest(instance);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -14,11 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InstanceSupervisorTest {
     @TempDir Path folder;
@@ -247,6 +251,21 @@ class InstanceSupervisorTest {
         var stop = new InstanceStateChange("stop", 1_000_000, false, false);
         assertThat(server.end(server.power.change(instance, stop)).err())
                 .endsWith("it did not end within 600 s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "restart"})
+    void aForcedStopWinsOverAnOperationThatWaitsForTheShutdown(String action) {
+        var instance = server.create("c1", Map.of());
+        assertThat(server.change(instance, "start", false)).isEmpty();
+        var forced = new CompletableFuture<Operation>();
+        var stop = new InstanceStateChange("stop", 1, true, false);
+        server.containers.whileEnding = () -> forced.complete(server.power.change(instance, stop));
+
+        assertThat(server.change(instance, action, false)).isEmpty();
+
+        assertThat(server.end(forced.join()).err()).isEmpty();
+        assertThat(server.containers.up).isEmpty();
     }
 
     @Test
