@@ -83,8 +83,8 @@ final class ProjectsRepository {
     }
 
     /// Returns a batch that conflicts if an instance, image, network, volume or non-default profile
-    /// has been added to the project meanwhile, which deleting the project would otherwise delete
-    /// too.
+    /// has been added to the project meanwhile. All but the volumes would otherwise be deleted with
+    /// the project.
     static Batch stillEmpty(StoredProject project) {
         return Batch.builder()
                 .one(

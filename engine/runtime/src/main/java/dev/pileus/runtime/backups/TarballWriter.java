@@ -181,7 +181,8 @@ final class TarballWriter implements ArchiveWriter {
             program.demandSuccess(500);
         }
 
-        /// Ends the program, and waits until nothing more is written to the output.
+        /// Kills the compression program, and waits until nothing more is written to the backup's
+        /// stream.
         void stop() {
             program.close();
             passed.exceptionally(_ -> null).join();

@@ -111,8 +111,8 @@ final class GuestCalls {
             this.opened = opened;
         }
 
-        /// Runs a file system call that uses the resource, through [GuestCalls#run]. Fails once the
-        /// handle is closed.
+        /// Runs a file system call on the open file or directory that this `Handle` guards, through
+        /// [GuestCalls#run]. Fails once that has been closed.
         <T> T run(Work<T> work) {
             return GuestCalls.this.run(() -> {
                 use.readLock().lock();

@@ -108,7 +108,9 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         }
     }
 
-    /// Sets the times of regular files and directories only, because Java opens the file to do so.
+    /// Sets the modification and access times of a regular file or directory. Skips other types,
+    /// because Java opens a file to set its times, which would block on a FIFO or open a host
+    /// device.
     private void stamp(FileChange.Times times) throws IOException {
         var kind = entry().kind();
         if (kind == FileKind.FILE || kind == FileKind.DIRECTORY) {

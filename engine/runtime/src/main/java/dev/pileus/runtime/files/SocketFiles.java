@@ -18,17 +18,17 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Binds and connects Unix sockets by their paths in a container, or on the host. A path resolves
-/// below that root, with the rights of its root user; the socket call then names the descriptor
-/// that was found, so links that are swapped in meanwhile have no effect. Calls may block for as
-/// long as the container wants.
+/// Binds and connects Unix sockets by their paths in a container, or on the host. A path is
+/// resolved within the container's root file system or a given host directory, with the rights of
+/// the root user there. The socket call then uses the resulting file descriptor, so swapping in a
+/// symbolic link meanwhile has no effect. A container can block these calls indefinitely.
 public final class SocketFiles {
     private final Path root;
     private final FileOwners owners;
     private final Check unchanged;
 
-    /// A check that throws if the root's path may refer to another directory, for example because
-    /// the container's PID was reused.
+    /// A check that throws if `/proc/PID/root` may no longer be the container's root directory,
+    /// because the PID may have been reused.
     @FunctionalInterface
     public interface Check {
         void run() throws IOException;

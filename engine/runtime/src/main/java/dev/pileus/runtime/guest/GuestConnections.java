@@ -98,8 +98,8 @@ final class GuestConnections {
             if (head.isEmpty()) {
                 write(connection, Reply.error(431, "request too large"));
             } else if (!writeIfShort(connection, answer(handle, head.get()))) {
-                // Builds a long reply again after acquiring the permit, so that a waiting
-                // connection holds no reply in memory.
+                // Waits until the limit on concurrent long responses admits this one, and then
+                // computes the reply anew, so that a waiting connection holds no reply in memory.
                 responses.acquire();
                 try {
                     write(connection, answer(handle, head.get()));
@@ -114,8 +114,8 @@ final class GuestConnections {
         }
     }
 
-    /// Writes a reply if it is short, and returns whether it did. It takes no permit for long
-    /// responses, since guests that do not read can hold all of those.
+    /// Writes a reply if it is short, and returns whether it did. Short replies bypass the limit on
+    /// concurrent long responses, which guests that never read can exhaust.
     private static boolean writeIfShort(SocketChannel connection, Reply reply) throws IOException {
         if (reply.body().length() > SHORT_REPLY) {
             return false;

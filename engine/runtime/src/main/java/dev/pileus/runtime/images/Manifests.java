@@ -67,8 +67,8 @@ final class Manifests {
         return YamlWriter.write(document);
     }
 
-    /// Parses the YAML and applies `part` to it. Tolerates bytes that are not UTF-8, since stored
-    /// images may have them in a description.
+    /// Parses `metadata.yaml` and returns the value that the given function extracts from it.
+    /// Tolerates bytes that are not UTF-8, since stored images may have them in a description.
     private static <T> T read(byte[] text, Function<YamlNode, T> part) {
         try {
             return part.apply(YamlReader.read(new String(text, StandardCharsets.UTF_8)));
@@ -126,7 +126,8 @@ final class Manifests {
         } catch (NumberFormatException e) {
             throw refusal(key + " is no number of seconds");
         } catch (DateTimeException e) {
-            // Falls through to the error for a time that is out of range.
+            // Ignores the exception: a timestamp beyond the range of `Instant` is rejected as "out
+            // of range" after this block.
         }
         throw refusal(key + " is out of range");
     }

@@ -20,9 +20,10 @@ final class Chroot {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String UNSHARE = "/usr/bin/unshare";
 
-    /// The command prefix. `nsenter` leaves the chroot but keeps it as the working directory; host
-    /// programs then make it the root. The `cd` uses the full path, which resolves to the topmost
-    /// mount, whereas `.` would not.
+    /// The prefix that runs a liblxc tool in a new mount namespace whose root is the daemon's
+    /// chroot directory. `nsenter` leaves the chroot but keeps it as the working directory, and the
+    /// shell script makes that the root with `pivot_root`. Its `cd` uses the full path, which
+    /// resolves to the topmost mount, whereas `.` would not.
     private static final List<String> LEAVING =
             List.of(
                     UNSHARE,
@@ -68,10 +69,10 @@ final class Chroot {
         return Files.isExecutable(Path.of(UNSHARE)) && HostProgram.of(command).run(TIMEOUT).well();
     }
 
-    /// Runs a command of the probe.
+    /// Runs one of the test commands that detect whether the daemon is in a chroot.
     @FunctionalInterface
     interface Trial {
-        /// Returns whether the command succeeds.
+        /// Runs a test command of the chroot detection, and returns whether it succeeds.
         ///
         /// @throws ApiException if it cannot be started or exceeds the timeout
         boolean works(List<String> command) throws InterruptedException;
@@ -79,8 +80,9 @@ final class Chroot {
 
     /// Detects a chroot on first use, and caches the answer. Thread-safe.
     static final class Probe {
-        /// Guards the lazy probe. In a static initializer, waiting virtual threads would pin their
-        /// carriers and starve the threads that read the probe's output.
+        /// Guards the chroot detection, which runs on first use. In a static initializer, waiting
+        /// virtual threads would pin their carriers and starve the threads that read the output of
+        /// its test commands.
         private final ReentrantLock asking = new ReentrantLock();
 
         private final Trial trial;
@@ -90,7 +92,8 @@ final class Chroot {
             this.trial = trial;
         }
 
-        /// Returns false if the probe is interrupted or cannot finish; the next call repeats it.
+        /// Returns whether the daemon runs in a chroot. Returns false if the detection is
+        /// interrupted or cannot finish; the next call repeats it.
         boolean isInChroot() {
             asking.lock();
             try {

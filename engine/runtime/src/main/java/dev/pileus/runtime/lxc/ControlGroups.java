@@ -227,7 +227,8 @@ final class ControlGroups {
         try {
             Files.deleteIfExists(group);
         } catch (IOException inUse) {
-            // Keeps a cgroup that is still in use.
+            // Ignores the failure to delete the cgroup, which the kernel refuses while it has
+            // processes or child groups.
         }
     }
 

@@ -87,9 +87,10 @@ public final class LxcCommands implements Commands, Consoles {
         return run(Chroot.outside(words), directory, stdio);
     }
 
-    /// Returns whether `lxc-attach` can be started in the host's directory of the same path as
-    /// `home` (only `/root`), so that no shell in the container has to change to it. A container
-    /// without that directory runs the command in `/`.
+    /// Returns whether a command can start in its home directory without a shell in the container,
+    /// because `lxc-attach` passes on its own working directory. This is done only for `/root`, if
+    /// the host has it too and the daemon is not in a chroot. In a container without `/root`, the
+    /// command runs in `/`.
     private static boolean canInheritWorkingDirectory(String home) {
         return home.equals(ROOTS_HOME.toString())
                 && Files.isDirectory(ROOTS_HOME, LinkOption.NOFOLLOW_LINKS)
@@ -109,7 +110,9 @@ public final class LxcCommands implements Commands, Consoles {
         return run(words, TOP, terminal);
     }
 
-    /// Returns a tool's base arguments, with `--quiet` because it shares the command's streams.
+    /// Returns the start of an `lxc-attach` or `lxc-console` command line for a container. It
+    /// includes `--quiet`, since the tool's own messages would otherwise mix with the output that
+    /// the client sees.
     private List<String> tool(String name, HostedInstance guest) {
         var program =
                 HostProgram.find(name)

@@ -87,8 +87,8 @@ final class LxcConfig {
         set("lxc.tty.max", "0");
         set("lxc.pty.max", "1024");
         if (Files.exists(APPARMOR)) {
-            // Sets the profile only if the kernel has AppArmor: a liblxc built without it refuses
-            // the key.
+            // Sets `lxc.apparmor.profile` only if the kernel has AppArmor, since a liblxc built
+            // without AppArmor rejects that key.
             set("lxc.apparmor.profile", "unconfined");
         }
         if (Files.isReadable(SECCOMP)) {

@@ -106,7 +106,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
         isolating.lock();
         try (var file =
                 FileChannel.open(ISOLATING, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // Takes the host-wide lock, which is held until the channel is closed.
+            // Takes the file lock that serializes starts with isolated ID maps among all members on
+            // this host. Closing the lock file releases it.
             file.lock();
             return startWithIds(launch);
         } catch (IOException e) {

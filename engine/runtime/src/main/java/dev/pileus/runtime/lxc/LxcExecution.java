@@ -116,7 +116,8 @@ final class LxcExecution implements Execution {
         }
     }
 
-    /// Kills the child before the tool, because the child would outlive it.
+    /// Kills the command in the container before its parent process, `lxc-attach`, because the
+    /// command would otherwise keep running.
     private void kill() throws InterruptedException {
         if (tool.await(LAST_MOMENTS).isPresent()) {
             return;

@@ -16,8 +16,8 @@ import java.util.Set;
 
 /// Reads the metrics of containers from cgroups and `/proc`.
 final class LxcMetrics implements InstanceMetrics {
-    /// Bytes read of a container's list of interfaces, about 60 of them; its root can add
-    /// thousands.
+    /// The maximum number of bytes read from a container's `/proc/PID/net/dev`, enough for about 60
+    /// interfaces. The container's root user could create thousands.
     private static final int LONGEST_INTERFACES = 8192;
 
     private final ControlGroups groups;
@@ -65,8 +65,8 @@ final class LxcMetrics implements InstanceMetrics {
         var swap =
                 KernelCounters.pairs(stat).getOrDefault("total_swap", (double) memory.swapUsage());
         samples.add(Sample.of(Metric.MEMORY_SWAP, swap));
-        // Reads OOM kills from the inner group, since cgroup v1 counts them only in the killed
-        // process's own group.
+        // On cgroup v1, reads OOM kills from the nested cgroup `ns` in which the container's
+        // processes run, since v1 does not count them in parent cgroups.
         var events =
                 groups.text(
                         "memory",

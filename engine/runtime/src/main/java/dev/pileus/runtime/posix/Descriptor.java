@@ -62,7 +62,8 @@ public final class Descriptor implements AutoCloseable {
         return is(READABLE, millis);
     }
 
-    /// Whether there is room for [#ROOM] bytes, or the other end is gone.
+    /// Returns whether the pipe or terminal accepts [#ROOM] bytes without blocking, or its other
+    /// end is closed.
     boolean isWritable() throws IOException {
         return is(WRITABLE, 0);
     }

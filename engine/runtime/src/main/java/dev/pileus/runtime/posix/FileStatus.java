@@ -71,7 +71,7 @@ public record FileStatus(
     /// @param uid the user ID on the host
     /// @param gid the group ID on the host
     public record FileIdentity(long uid, long gid) {
-        /// The host's root, which needs no change of identity.
+        /// The UID and GID of the host's root user, for which a thread keeps its own IDs.
         public static final FileIdentity ROOT = new FileIdentity(0, 0);
 
         private static final int PR_SET_SECUREBITS = 28;
@@ -99,9 +99,9 @@ public record FileStatus(
                     });
         }
 
-        /// Makes this the effective identity of the current thread, which the peer of a Unix socket
-        /// sees. The thread keeps its capabilities, and must end after its work. The system calls
-        /// are made directly, since the C library would apply them to all threads.
+        /// Makes this UID and GID the effective ones of the current thread, which the peer of a
+        /// Unix socket sees. The thread keeps its capabilities, and must end after its work. The
+        /// system calls are made directly, since the C library would apply them to all threads.
         public void become() throws IOException {
             if (equals(ROOT)) {
                 return;

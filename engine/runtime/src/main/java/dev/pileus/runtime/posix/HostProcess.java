@@ -50,7 +50,8 @@ public final class HostProcess implements AutoCloseable {
     /// Receives the output of a process.
     @FunctionalInterface
     public interface Sink {
-        /// Consumes the bytes before returning, since the buffer is reused.
+        /// Receives the next chunk of the process's output. Must finish with the buffer before
+        /// returning, since it is reused.
         void take(ByteBuffer bytes) throws InterruptedException;
     }
 

@@ -11,7 +11,8 @@ public final class KernelFiles {
     /// Buffer size in bytes; larger than `struct statfs` on every architecture.
     private static final int LENGTH = 256;
 
-    /// The `statfs` magic numbers of the kernel's pseudo file systems, from `linux/magic.h`.
+    /// The `statfs` magic numbers, from `linux/magic.h`, of the pseudo file systems to which access
+    /// is denied.
     private static final Set<Long> KINDS =
             Set.of(
                     0x9fa0L, // proc

@@ -33,7 +33,8 @@ public final class LinkFreeDirectory implements AutoCloseable {
         }
     }
 
-    /// Returns the path at which child processes reach the view while it is open.
+    /// Returns the path at which child processes can read the directory without following symbolic
+    /// links, until this object is closed.
     public Path path() {
         return path;
     }

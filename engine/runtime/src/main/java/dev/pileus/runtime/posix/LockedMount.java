@@ -77,7 +77,8 @@ final class LockedMount {
                                             "cat"))
                             .redirectErrorStream(true)
                             .start();
-            // Waits until the namespace exists, by sending a line that cat echoes only then.
+            // Waits until the helper process has copied the mount namespace: it then runs `cat`,
+            // which echoes the line sent here.
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();
             if (process.getInputStream().read() != '\n') {

@@ -116,7 +116,7 @@ public final class MountView implements AutoCloseable {
     static final class DedicatedThread {
         private DedicatedThread() {}
 
-        /// The work to run on the thread.
+        /// An I/O task that `DedicatedThread` runs on a new platform thread.
         @FunctionalInterface
         interface Work<T> {
             T run() throws IOException;

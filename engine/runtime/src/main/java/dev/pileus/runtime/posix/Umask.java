@@ -12,8 +12,8 @@ public final class Umask {
     /// Sets the umask to `022`. With `077`, users of containers could not reach their files; with
     /// `000`, users of the host could change those of the daemon.
     public static void setUsual() throws IOException {
-        // Calls umask only if the value differs, since the first call into the C library takes some
-        // 200 ms.
+        // Calls `umask` only if the current umask is not already `022`, since the first call into
+        // the C library takes some 200 ms.
         for (var line : HostFiles.ofThisHost().lines("proc/self/status")) {
             if (line.startsWith("Umask:")
                     && Integer.parseInt(line.substring(6).strip(), 8) != USUAL) {

@@ -177,7 +177,8 @@ final class AddressServer {
                 }
             }
             reloadWithout(isIpv4.or(lease -> !lease.isIpv4() && gone.contains(lease.hostName())));
-            // Removes the reservations last, so that a release that fails half-way is repeated.
+            // Removes the NICs' recorded MAC addresses and host names last: if ending their DHCP
+            // leases fails, the next reconciliation still finds these NICs and tries again.
             hosts.release(hardwareAddresses);
             reload();
         } catch (IOException e) {

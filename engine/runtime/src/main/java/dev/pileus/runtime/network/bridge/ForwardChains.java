@@ -68,7 +68,8 @@ final class ForwardChains {
                 rule.listenPorts());
     }
 
-    /// Returns one NAT rule for all ports of a forward, which the kernel looks up in a set or map.
+    /// Returns one NAT rule for all ports of one port specification of a forward, which the kernel
+    /// looks up in a set or map.
     ///
     /// @param field the port that is matched, such as `tcp dport`
     private static String translation(

@@ -53,7 +53,8 @@ public final class PhysicalDriver implements NetworkDriver {
         }
     }
 
-    /// Does nothing: the parent is missing from the host while a container has it.
+    /// Does nothing, not even a check that the `parent` interface exists: it is absent from the
+    /// host while it is moved into a container.
     @Override
     public void bringUp(LocalNetwork network) {}
 
