@@ -1,20 +1,30 @@
 package dev.pileus.cloud.daemon;
 
+import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.DaemonSetup;
+import dev.pileus.cloud.Notice;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Defines pools and networks on each member and creates them, from whatever state an earlier try
 /// has left.
 final class TwoPhases {
     private static final String PENDING = "Pending";
+
+    /// The member-specific keys with which a set-up chooses a pool's disk or loop file.
+    private static final List<String> DISK_KEYS = List.of("source", "source.wipe", "size");
 
     private final ServerApi api;
 
@@ -39,12 +49,56 @@ final class TwoPhases {
         var status = present.map(StoragePool::status).orElse("");
         if (status.equals(PENDING)) {
             pools.delete(pool.name());
+        } else if (present.isPresent() && !status.equals(StoragePool.CREATED)) {
+            Stream.concat(pool.members().keySet().stream(), present.get().locations().stream())
+                    .distinct()
+                    .forEach(member -> updateMemberKeys(pool, member));
         }
         complete(
                 pool,
                 status,
                 (member, config) -> pools.define(member, body.apply(config)),
                 config -> pools.create(body.apply(config)));
+    }
+
+    /// Replaces the keys that a failed creation has stored for a member that still lacks the pool.
+    /// A retry wipes the stored `source`, which may name another disk by now.
+    ///
+    /// @throws CloudException unless the member has the pool or this run's keys afterwards
+    private void updateMemberKeys(DaemonSetup.Definition pool, String member) {
+        var pools = api.storagePools();
+        var stored = pools.getAt(member, pool.name());
+        if (stored.status().equals(StoragePool.CREATED)) {
+            return;
+        }
+        var stale = Notice.error("plan.daemon.stalePool", pool.name(), member);
+        var wanted = pool.members().get(member);
+        if (wanted == null) {
+            throw new CloudException(stale);
+        }
+        var changes = changes(stored, wanted);
+        if (changes.isEmpty()) {
+            return;
+        }
+        try {
+            pools.changeAt(member, pool.name(), new ConfigUpdate("", changes));
+        } catch (ClientException e) {
+            throw e.failure() instanceof Failure.Refused ? new CloudException(stale, e) : e;
+        }
+        if (!changes(pools.getAt(member, pool.name()), wanted).isEmpty()) {
+            throw new CloudException(stale);
+        }
+    }
+
+    /// Returns the patch that gives a member the wanted keys; an empty value removes a key.
+    private Map<String, String> changes(StoragePool stored, Map<String, String> wanted) {
+        var changes = new HashMap<>(wanted);
+        DISK_KEYS.forEach(key -> changes.putIfAbsent(key, ""));
+        changes.entrySet()
+                .removeIf(key ->
+                        key.getValue().equals(stored.config().getOrDefault(key.getKey(), ""))
+                                || !isKnown(key.getKey()));
+        return changes;
     }
 
     void createNetwork(DaemonSetup.Definition network) {
