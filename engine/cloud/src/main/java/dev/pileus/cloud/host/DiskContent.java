@@ -15,7 +15,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /// The partitions and signatures of a disk, read from the disk itself: what `lsblk` says of them
@@ -92,13 +91,27 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
         return signatures.isEmpty() && partitions.isEmpty();
     }
 
-    /// Returns whether a storage pool or an OSD could have written this to an erased disk.
+    /// Returns whether a storage pool or an OSD could have written all of this to an erased disk.
+    /// Only ZFS partitions the disk that it is given.
     boolean fitsPoolOrOsd() {
-        return isEmpty() || has(BLUESTORE) || has(LVM) || has(ZFS) || has("btrfs");
+        return isPartitioned()
+                ? dataTypes().equals(List.of(ZFS))
+                : Set.of(BLUESTORE, LVM, ZFS, "btrfs").containsAll(dataTypes());
     }
 
-    private boolean has(String type) {
-        return signatures.stream().anyMatch(signature -> signature.type.equals(type));
+    /// Returns whether the disk has partitions, or a partition table that the kernel has not read.
+    boolean isPartitioned() {
+        return !partitions.isEmpty()
+                || signatures.stream().map(Signature::type).anyMatch(TABLES::contains);
+    }
+
+    /// Returns the distinct types of the signatures, without partition tables.
+    private List<String> dataTypes() {
+        return signatures.stream()
+                .map(Signature::type)
+                .filter(type -> !TABLES.contains(type))
+                .distinct()
+                .toList();
     }
 
     /// Returns a digest of the disk's hardware identity, partition sizes and signatures, which
@@ -122,12 +135,7 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
         if (isEmpty()) {
             return Optional.empty();
         }
-        var types =
-                signatures.stream()
-                        .map(Signature::type)
-                        .filter(type -> !TABLES.contains(type))
-                        .distinct()
-                        .collect(Collectors.joining(", "));
+        var types = String.join(", ", dataTypes());
         if (!partitions.isEmpty()) {
             return Optional.of(
                     types.isEmpty()

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskClaimsTest {
     private static final String SDB = "/dev/sdb";
@@ -198,6 +200,32 @@ class DiskClaimsTest {
         claim(choose(true));
 
         assertThat(machine.inspect(SDB).state()).isEqualTo(State.CLAIMED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gpt, vfat ext4 btrfs, HOLDS_DATA",
+        "gpt, btrfs, HOLDS_DATA",
+        "dos, LVM2_member, HOLDS_DATA",
+        "gpt, zfs_member ext4, HOLDS_DATA",
+        "gpt, zfs_member btrfs, HOLDS_DATA",
+        "gpt btrfs, '', HOLDS_DATA",
+        "ext4 btrfs, '', HOLDS_DATA",
+        "gpt PMBR, zfs_member, CLAIMED",
+        "zfs_member, '', CLAIMED",
+        "btrfs, '', CLAIMED",
+        "LVM2_member, '', CLAIMED"
+    })
+    void aClaimCoversOnlyWhatAPoolOrOsdWrites(String whole, String partitions, State state) {
+        claim(choose(false));
+        disk.signed(whole.split(" ", -1));
+        for (var type : partitions.split(" ", -1)) {
+            if (!type.isEmpty()) {
+                disk.under(machine.device("sdb" + (disk.children.size() + 1), "part").signed(type));
+            }
+        }
+
+        assertThat(machine.inspect(SDB).state()).isEqualTo(state);
     }
 
     @Test
