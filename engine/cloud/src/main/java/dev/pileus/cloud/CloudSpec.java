@@ -34,6 +34,21 @@ public record CloudSpec(
                         .toList());
     }
 
+    /// Returns a copy with the current device paths of a member's chosen disks, which may have
+    /// changed since they were chosen, as after a reboot.
+    ///
+    /// @param disks as that member reports them now
+    public CloudSpec withCurrentPaths(String name, List<HostReport.Disk> disks) {
+        return with(
+                name,
+                member ->
+                        member.withDisks(
+                                member.local().map(choice -> choice.withCurrentPath(disks)),
+                                member.osds().stream()
+                                        .map(choice -> choice.withCurrentPath(disks))
+                                        .toList()));
+    }
+
     public CloudSpec withMembers(List<Member> others) {
         return new CloudSpec(id, others, localDriver, ceph, network);
     }

@@ -1,5 +1,7 @@
 package dev.pileus.cloud;
 
+import java.util.List;
+
 /// A disk or a new loop file for a pool or an OSD.
 ///
 /// @param path as in [HostReport.Disk]; empty for a loop file
@@ -22,5 +24,18 @@ public record DiskChoice(String path, String identity, long size, boolean wipe) 
 
     public boolean isLoopFile() {
         return path.isEmpty();
+    }
+
+    /// Returns whether this chooses the disk, under whatever path it has now.
+    public boolean isOf(HostReport.Disk disk) {
+        return identity.equals(disk.identity());
+    }
+
+    DiskChoice withCurrentPath(List<HostReport.Disk> disks) {
+        return disks.stream()
+                .filter(disk -> isOf(disk) && !disk.links().contains(path))
+                .findFirst()
+                .map(disk -> of(disk, wipe))
+                .orElse(this);
     }
 }

@@ -5,7 +5,6 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.HostReport;
-import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.HostSetup;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.os.Programs;
@@ -99,7 +98,7 @@ public final class LinuxHost implements HostSetup {
                 list(new NicInventory(programs, files)::report, problems, "ip"),
                 features.orElseGet(() -> HostFeatures.none(Notice.error("host.needs.daemon"))),
                 problems,
-                unfinished.map(one -> withCurrentPaths(one.spec(), name, found)));
+                unfinished.map(one -> one.spec().withCurrentPaths(name, found)));
     }
 
     private <T> List<T> list(Supplier<List<T>> inventory, List<Notice> problems, String... needed) {
@@ -128,28 +127,6 @@ public final class LinuxHost implements HostSetup {
     private long freeSpace() {
         var folder = files.exists("/var/lib/ceph") ? "/var/lib/ceph" : "/var/lib";
         return files.path(folder).toFile().getUsableSpace();
-    }
-
-    /// Returns the spec with the current device paths of this member's chosen disks, which may have
-    /// changed since they were chosen, as after a reboot.
-    private static CloudSpec withCurrentPaths(CloudSpec spec, String name, List<Disk> disks) {
-        return spec.with(
-                name,
-                member ->
-                        member.withDisks(
-                                member.local().map(choice -> withCurrentPath(choice, disks)),
-                                member.osds().stream()
-                                        .map(choice -> withCurrentPath(choice, disks))
-                                        .toList()));
-    }
-
-    private static DiskChoice withCurrentPath(DiskChoice choice, List<Disk> disks) {
-        return disks.stream()
-                .filter(disk -> disk.identity().equals(choice.identity()))
-                .filter(disk -> !disk.links().contains(choice.path()))
-                .findFirst()
-                .map(disk -> DiskChoice.of(disk, choice.wipe()))
-                .orElse(choice);
     }
 
     @Override

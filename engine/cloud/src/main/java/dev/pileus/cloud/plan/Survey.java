@@ -96,12 +96,22 @@ public final class Survey {
         return target.map(Target::facts);
     }
 
-    /// Returns the choices of a set-up that has begun on these servers and has not ended.
+    /// Returns the choices of a set-up that has begun on these servers and has not ended, with the
+    /// paths that the disks of each server have now.
     public Optional<CloudSpec> unfinished() {
         return probes.stream()
                 .sorted(Comparator.comparing(one -> !one.hasBegun()))
                 .flatMap(one -> one.report().flatMap(HostReport::unfinished).stream())
-                .findFirst();
+                .findFirst()
+                .map(this::withCurrentPaths);
+    }
+
+    private CloudSpec withCurrentPaths(CloudSpec recorded) {
+        var spec = recorded;
+        for (var report : reports()) {
+            spec = spec.withCurrentPaths(report.name(), report.disks());
+        }
+        return spec;
     }
 
     Optional<Target> target() {

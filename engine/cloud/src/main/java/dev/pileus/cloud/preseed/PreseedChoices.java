@@ -25,7 +25,7 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
     public static PreseedChoices of(CloudPreseed preseed, Survey survey, String newId) {
         var notices = new ArrayList<Notice>();
         var proposal = CloudProposal.of(survey, newId);
-        var disks = new PreseedDisks(preseed.filters(), notices);
+        var disks = new PreseedDisks(preseed.filters(), survey.unfinished().isPresent(), notices);
         var members = new ArrayList<CloudSpec.Member>();
         for (var proposed : proposal.members()) {
             var host = survey.server(proposed.name()).orElseThrow().report().orElseThrow();

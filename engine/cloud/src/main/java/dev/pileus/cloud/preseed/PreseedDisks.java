@@ -7,6 +7,7 @@ import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.preseed.CloudPreseed.NamedDisk;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,15 +20,18 @@ import java.util.stream.Stream;
 /// that holds data only with `wipe: true`.
 final class PreseedDisks {
     private final CloudPreseed.Filters filters;
+    private final boolean resumes;
     private final List<Notice> notices;
     private final Map<DiskFilter, Integer> matches = new HashMap<>();
     private boolean filtered;
 
     /// Creates a disk selector for the preseed's filters.
     ///
+    /// @param resumes whether the proposed disks are the choices of an unfinished set-up
     /// @param notices receives the errors, and warnings about the disks that a filter has left out
-    PreseedDisks(CloudPreseed.Filters filters, List<Notice> notices) {
+    PreseedDisks(CloudPreseed.Filters filters, boolean resumes, List<Notice> notices) {
         this.filters = filters;
+        this.resumes = resumes;
         this.notices = notices;
     }
 
@@ -65,7 +69,7 @@ final class PreseedDisks {
     }
 
     private static Optional<DiskChoice> among(List<DiskChoice> choices, Disk disk) {
-        return choices.stream().filter(choice -> choice.path().equals(disk.path())).findFirst();
+        return choices.stream().filter(choice -> choice.isOf(disk)).findFirst();
     }
 
     /// Selects the disks of one server, and tracks which are already taken.
@@ -129,13 +133,17 @@ final class PreseedDisks {
             return proposed.withDisks(local, osds);
         }
 
-        /// Takes up to `limit` of the server's remaining disks that match a filter.
+        /// Takes up to `limit` of the server's remaining disks that match a filter, beginning with
+        /// those of an unfinished run, since a reboot may have changed the order.
         ///
         /// @param earlier the disks that an unfinished run has chosen for the same purpose
         private List<DiskChoice> take(DiskFilter filter, List<DiskChoice> earlier, int limit) {
             var disks =
                     host.disks().stream()
                             .filter(disk -> !taken.contains(disk) && filter.test().test(disk))
+                            .sorted(
+                                    Comparator.comparing(
+                                            disk -> !(resumes && among(earlier, disk).isPresent())))
                             .filter(disk -> isOffered(disk, filter, earlier))
                             .limit(limit)
                             .toList();

@@ -4,6 +4,7 @@ import static dev.pileus.cloud.HostReport.Disk.State.FREE;
 import static dev.pileus.cloud.HostReport.Disk.State.HOLDS_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.ServiceAddress;
 import java.util.Optional;
@@ -117,6 +118,20 @@ class CloudBuildTest {
         assertThat(CloudPlan.of(swapped, survey).obstacles())
                 .extracting(Notice::key)
                 .containsOnly("plan.disk.reassigned");
+    }
+
+    @Test
+    void proposesTheDisksOfEveryServerUnderTheirCurrentNames() {
+        c.failsAt = "claimDisk";
+        build(lan.survey());
+        c.failsAt = "";
+        c.swapNames("/dev/sdb", "/dev/sdc");
+
+        var member = plan(lan.survey()).spec().member("c").orElseThrow();
+
+        assertThat(member.local().map(DiskChoice::path)).contains("/dev/sdc");
+        assertThat(member.osds()).extracting(DiskChoice::path).containsExactly("/dev/sdb");
+        assertThat(build(lan.survey()).isDone()).isTrue();
     }
 
     @Test

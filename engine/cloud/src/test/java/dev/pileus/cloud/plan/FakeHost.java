@@ -19,6 +19,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,22 @@ public final class FakeHost implements CloudHost, HostSetup {
         disks.removeIf(other -> other.path().equals(path));
         disks.add(disk);
         return disk;
+    }
+
+    /// Exchanges the device names of two disks, as a reboot may.
+    public void swapNames(String one, String other) {
+        var names = Map.of(one, other, other, one);
+        disks.replaceAll(disk ->
+                new HostReport.Disk(
+                        names.getOrDefault(disk.path(), disk.path()),
+                        disk.links(),
+                        disk.model(),
+                        disk.type(),
+                        disk.size(),
+                        disk.identity(),
+                        disk.state(),
+                        disk.reason()));
+        disks.sort(Comparator.comparing(HostReport.Disk::path));
     }
 
     @Override

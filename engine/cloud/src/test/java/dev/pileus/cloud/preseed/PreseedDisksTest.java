@@ -26,6 +26,7 @@ class PreseedDisksTest {
     private static final Disk CLAIMED = disk("sdg", Disk.State.CLAIMED, "host.disk.claimed");
 
     private final List<Notice> notices = new ArrayList<>();
+    private boolean resumes;
     private Member proposed =
             new Member(
                     "a",
@@ -100,7 +101,8 @@ class PreseedDisksTest {
 
     @Test
     void aSecondRunKeepsTheRecordedChoiceOfAClaimedDisk() {
-        var recorded = new DiskChoice(CLAIMED.path(), "identity-before", CLAIMED.size(), true);
+        var recorded = new DiskChoice("/dev/sdx", CLAIMED.identity(), CLAIMED.size(), true);
+        resumes = true;
         proposed = proposed.withDisks(Optional.empty(), List.of(recorded));
 
         assertThat(filtered("ceph: [{find: type == ssd}]", CLAIMED).osds())
@@ -123,7 +125,7 @@ class PreseedDisksTest {
 
     private Member choose(String text, Disk... disks) {
         var preseed = read(text);
-        var choice = new PreseedDisks(preseed.filters(), notices);
+        var choice = new PreseedDisks(preseed.filters(), resumes, notices);
         var member = choice.choose(preseed.systems().getFirst(), host("a", disks), proposed);
         choice.checkCounts();
         return member;
