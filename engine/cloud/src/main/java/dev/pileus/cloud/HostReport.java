@@ -76,6 +76,8 @@ public record HostReport(
     /// @param size in bytes
     /// @param identity changes when another disk has the path, or its partitions or file system
     ///   change
+    /// @param unpartitioned whether it is known to have neither partitions nor a partition table;
+    ///   false for a claimed or unusable disk, and if the server does not report it
     /// @param reason what it holds, or why it cannot be used; empty if it is free
     public record Disk(
             String path,
@@ -84,6 +86,7 @@ public record HostReport(
             String type,
             long size,
             String identity,
+            boolean unpartitioned,
             State state,
             Optional<Notice> reason) {
         public Disk {

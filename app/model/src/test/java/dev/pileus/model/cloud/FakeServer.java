@@ -163,6 +163,7 @@ public final class FakeServer implements CloudHost, HostSetup {
                             disk.type(),
                             disk.size(),
                             disk.identity(),
+                            false,
                             Disk.State.CLAIMED,
                             Optional.empty()));
         }
@@ -202,7 +203,15 @@ public final class FakeServer implements CloudHost, HostSetup {
         disks.put(
                 path,
                 new Disk(
-                        path, List.of(), "Acme D3", "ssd", gib * GIB, path + state, state, reason));
+                        path,
+                        List.of(),
+                        "Acme D3",
+                        "ssd",
+                        gib * GIB,
+                        path + state,
+                        state == Disk.State.FREE,
+                        state,
+                        reason));
     }
 
     /// Returns a part that records its calls, and answers the few that have a result.

@@ -58,26 +58,36 @@ final class DiskInventory {
                     .filter(one -> one.erased() || obstacle(disk).isEmpty())
                     .isPresent()) {
                 var reason = Notice.info("host.disk.claimed");
-                return disk(disk, claim.get().identity(), State.CLAIMED, Optional.of(reason));
+                return disk(
+                        disk, claim.get().identity(), false, State.CLAIMED, Optional.of(reason));
             }
             var obstacle = obstacle(disk);
             if (obstacle.isPresent()) {
-                return disk(disk, disk.hardware(), State.UNUSABLE, obstacle);
+                return disk(disk, disk.hardware(), false, State.UNUSABLE, obstacle);
             }
             var content = content(disk);
             var state = content.isEmpty() ? State.FREE : State.HOLDS_DATA;
-            return disk(disk, content.identity(disk), state, content.description());
+            return disk(
+                    disk,
+                    content.identity(disk),
+                    !content.isPartitioned(),
+                    state,
+                    content.description());
         } catch (CloudException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             var reason = Notice.error("host.disk.unprobed", e.notice().text());
-            return disk(disk, disk.hardware(), State.UNUSABLE, Optional.of(reason));
+            return disk(disk, disk.hardware(), false, State.UNUSABLE, Optional.of(reason));
         }
     }
 
     private static Disk disk(
-            WholeDisk disk, String identity, State state, Optional<Notice> reason) {
+            WholeDisk disk,
+            String identity,
+            boolean unpartitioned,
+            State state,
+            Optional<Notice> reason) {
         var device = disk.device();
         return new Disk(
                 disk.path(),
@@ -86,6 +96,7 @@ final class DiskInventory {
                 disk.type(),
                 device.size(),
                 identity,
+                unpartitioned,
                 state,
                 reason);
     }

@@ -160,10 +160,7 @@ final class PreseedDisks {
                 case HOLDS_DATA -> {
                     // Skips partitioned disks even with `wipe`: MicroCloud's filters spare them,
                     // and a preseed written for it must not erase them here.
-                    boolean partitioned =
-                            disk.reason()
-                                    .filter(why -> why.key().contains("partition"))
-                                    .isPresent();
+                    boolean partitioned = !disk.unpartitioned();
                     if (partitioned || !filter.wipe()) {
                         notices.add(
                                 Notice.warning(

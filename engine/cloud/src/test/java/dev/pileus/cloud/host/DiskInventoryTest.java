@@ -80,6 +80,17 @@ class DiskInventoryTest {
     }
 
     @Test
+    void aTableAloneMakesADiskPartitioned() {
+        machine.disk("sdb").signed("gpt");
+        machine.disk("sdc").under(machine.device("sdc1", "part"));
+        machine.disk("sdd").signed("ext4");
+
+        assertThat(machine.host().inspect().disks())
+                .extracting(Disk::unpartitioned)
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void saysWhyADiskIsUnusable() {
         var volume = machine.device("vg-root", "lvm").with("mountpoint", "/");
         machine.disk("sda").under(machine.device("sda1", "part").under(volume));

@@ -76,6 +76,7 @@ public final class FakeHost implements CloudHost, HostSetup {
                         "ssd",
                         (long) gibibytes << 30,
                         path + state,
+                        true,
                         state,
                         reason);
         disks.removeIf(other -> other.path().equals(path));
@@ -94,6 +95,7 @@ public final class FakeHost implements CloudHost, HostSetup {
                         disk.type(),
                         disk.size(),
                         disk.identity(),
+                        disk.unpartitioned(),
                         disk.state(),
                         disk.reason()));
         disks.sort(Comparator.comparing(HostReport.Disk::path));
@@ -178,6 +180,7 @@ public final class FakeHost implements CloudHost, HostSetup {
                     "ssd",
                     disk.size(),
                     disk.identity(),
+                    false,
                     HostReport.Disk.State.CLAIMED,
                     Optional.empty());
         });

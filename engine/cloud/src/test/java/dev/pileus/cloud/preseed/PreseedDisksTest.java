@@ -3,6 +3,7 @@ package dev.pileus.cloud.preseed;
 import static dev.pileus.cloud.preseed.PreseedSamples.disk;
 import static dev.pileus.cloud.preseed.PreseedSamples.free;
 import static dev.pileus.cloud.preseed.PreseedSamples.host;
+import static dev.pileus.cloud.preseed.PreseedSamples.partitioned;
 import static dev.pileus.cloud.preseed.PreseedSamples.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,8 +21,7 @@ class PreseedDisksTest {
     private static final Disk LARGE = free("sdc", "hdd", 4000);
     private static final Disk FORMATTED =
             disk("sdd", Disk.State.HOLDS_DATA, "host.disk.fileSystem");
-    private static final Disk PARTITIONED =
-            disk("sde", Disk.State.HOLDS_DATA, "host.disk.partitions");
+    private static final Disk PARTITIONED = partitioned("sde", "host.disk.partitions");
     private static final Disk MOUNTED = disk("sdf", Disk.State.UNUSABLE, "host.disk.mounted");
     private static final Disk CLAIMED = disk("sdg", Disk.State.CLAIMED, "host.disk.claimed");
 
@@ -75,6 +75,16 @@ class PreseedDisksTest {
         var chosen = filtered("ceph: [{find: type == ssd, wipe: true}]", FORMATTED, PARTITIONED);
 
         assertThat(chosen.osds()).containsExactly(DiskChoice.of(FORMATTED, true));
+        assertThat(keys()).containsExactly("preseed.filter.partitions");
+    }
+
+    @Test
+    void aFilterSparesAPartitionTableThatTheKernelHasNotRead() {
+        var table = partitioned("sdt", "host.disk.table");
+
+        var chosen = filtered("ceph: [{find: type == ssd, wipe: true}]", FREE, table);
+
+        assertThat(chosen.osds()).containsExactly(DiskChoice.of(FREE, false));
         assertThat(keys()).containsExactly("preseed.filter.partitions");
     }
 

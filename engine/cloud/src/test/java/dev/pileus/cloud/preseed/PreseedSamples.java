@@ -26,15 +26,30 @@ final class PreseedSamples {
     }
 
     static Disk free(String id, String type, long gib) {
-        return disk(id, type, gib, Disk.State.FREE, Optional.empty());
+        return disk(id, type, gib, true, Disk.State.FREE, Optional.empty());
     }
 
     static Disk disk(String id, Disk.State state, String reason) {
-        return disk(id, "ssd", 100, state, Optional.of(Notice.warning(reason, 2)));
+        return disk(id, "ssd", 100, true, state, Optional.of(Notice.warning(reason, 2)));
+    }
+
+    static Disk partitioned(String id, String reason) {
+        return disk(
+                id,
+                "ssd",
+                100,
+                false,
+                Disk.State.HOLDS_DATA,
+                Optional.of(Notice.warning(reason, 2)));
     }
 
     private static Disk disk(
-            String id, String type, long gib, Disk.State state, Optional<Notice> reason) {
+            String id,
+            String type,
+            long gib,
+            boolean unpartitioned,
+            Disk.State state,
+            Optional<Notice> reason) {
         return new Disk(
                 "/dev/" + id,
                 List.of("/dev/disk/by-path/pci-" + id, "/dev/disk/by-id/wwn-" + id),
@@ -42,6 +57,7 @@ final class PreseedSamples {
                 type,
                 gib * GIB,
                 "identity-" + id,
+                unpartitioned,
                 state,
                 reason);
     }
