@@ -71,7 +71,7 @@ public record HostReport(
     /// A whole disk.
     ///
     /// @param path such as `/dev/sdb`
-    /// @param links its other paths, such as those under `/dev/disk/by-id`
+    /// @param links its other paths, such as those under `/dev/disk/by-id`, the most stable first
     /// @param type `nvme`, `ssd`, `hdd` or `loop`
     /// @param size in bytes
     /// @param identity changes when another disk has the path, or its partitions or file system

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /// Finds the disks that a preseed names or matches, server by server. It chooses no others, and one
 /// that holds data only with `wipe: true`.
 final class PreseedDisks {
+    private static final String BY_ID = "/dev/disk/by-id/";
+
     private final CloudPreseed.Filters filters;
     private final boolean resumes;
     private final List<Notice> notices;
@@ -47,7 +49,38 @@ final class PreseedDisks {
                 notices.add(Notice.error("preseed.disk.claimed", host.name(), disk.path()));
             }
         }
+        if (resumes) {
+            replacements(host, member, chosen).stream()
+                    .filter(disk -> !isNamedById(system, disk))
+                    .forEach(disk ->
+                            notices.add(
+                                    Notice.error(
+                                            "preseed.disk.replaced", host.name(), disk.path())));
+        }
         return chosen;
+    }
+
+    /// Returns the disks with data that are newly chosen while a recorded disk no longer is. After
+    /// a reboot, the preseed's paths and filters may lead to other disks than in the first run.
+    private static List<Disk> replacements(
+            HostReport host, CloudSpec.Member recorded, CloudSpec.Member chosen) {
+        var identities = chosen.disks().stream().map(DiskChoice::identity).toList();
+        if (recorded.disks().stream().map(DiskChoice::identity).allMatch(identities::contains)) {
+            return List.of();
+        }
+        return host.disks().stream()
+                .filter(disk -> disk.state() == Disk.State.HOLDS_DATA)
+                .filter(disk -> among(chosen.disks(), disk).isPresent())
+                .filter(disk -> among(recorded.disks(), disk).isEmpty())
+                .toList();
+    }
+
+    /// Returns whether the preseed names a disk by a link that cannot pass to another disk. A
+    /// disk's first link is in `by-id` only if its serial number is unique.
+    private static boolean isNamedById(CloudPreseed.Server system, Disk disk) {
+        var links = disk.links().stream().takeWhile(link -> link.startsWith(BY_ID)).toList();
+        return Stream.concat(system.local().stream(), system.osds().stream())
+                .anyMatch(named -> links.contains(named.path()));
     }
 
     /// Checks the number of disks that each filter matched against its `find_min` and `find_max`.

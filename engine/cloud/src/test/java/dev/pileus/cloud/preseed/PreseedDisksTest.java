@@ -125,6 +125,30 @@ class PreseedDisksTest {
         assertThat(keys()).containsExactly("preseed.disk.claimed", "preseed.disk.claimed");
     }
 
+    @Test
+    void aSecondRunErasesOtherDataIfItIsAddedOrNamedByItsId() {
+        resumes = true;
+        var byId =
+                new Disk(
+                        "/dev/sdh",
+                        List.of("/dev/disk/by-id/wwn-sdh"),
+                        "",
+                        "ssd",
+                        FREE.size(),
+                        "identity-sdh",
+                        true,
+                        Disk.State.HOLDS_DATA,
+                        Optional.empty());
+
+        named("{path: /dev/sdb}, {path: /dev/sdh, wipe: true}", FREE, byId);
+        named("{path: /dev/disk/by-id/wwn-sdh, wipe: true}", FREE, byId);
+        assertThat(notices).isEmpty();
+
+        // Its first link is by path, as for a disk without a unique serial number.
+        named("{path: /dev/disk/by-id/wwn-sdd, wipe: true}", FREE, FORMATTED);
+        assertThat(keys()).containsExactly("preseed.disk.replaced");
+    }
+
     private Member named(String osds, Disk... disks) {
         return choose("systems: [{name: a, storage: {ceph: [" + osds + "]}}]", disks);
     }

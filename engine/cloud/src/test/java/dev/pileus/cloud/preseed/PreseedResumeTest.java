@@ -1,6 +1,7 @@
 package dev.pileus.cloud.preseed;
 
 import static dev.pileus.cloud.HostReport.Disk.State.FREE;
+import static dev.pileus.cloud.HostReport.Disk.State.HOLDS_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.cloud.Notice;
@@ -11,6 +12,8 @@ import dev.pileus.cloud.plan.FakeLan;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs a preseed again after a failed build and a reboot of the second server.
 class PreseedResumeTest {
@@ -48,6 +51,29 @@ class PreseedResumeTest {
 
         assertThat(build(preseed).isDone()).isTrue();
         assertThat(lan.log).filteredOn(line -> line.contains("erase")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "systems: [{name: a}, {name: b, storage: {local: {path: /dev/sdb, wipe: true}}}]",
+                SYSTEMS + "storage: {ceph: [{find: id == sdb, wipe: true}]}"
+            })
+    void refusesOtherDataUnderTheNameOfAChosenDisk(String preseed) {
+        b.addDisk("/dev/sdb", 100, HOLDS_DATA);
+        b.addDisk("/dev/sdc", 100, HOLDS_DATA);
+        failAt("join", preseed);
+        assertThat(choices(preseed).notices()).isEmpty();
+
+        b.swapNames("/dev/sdb", "/dev/sdc");
+        assertThat(choices(preseed).notices())
+                .extracting(Notice::key)
+                .containsExactly("preseed.disk.replaced");
+
+        b.disks.removeLast();
+        assertThat(choices(preseed).notices())
+                .extracting(Notice::key)
+                .containsExactly("preseed.disk.replaced");
     }
 
     private void failAt(String call, String preseed) {
