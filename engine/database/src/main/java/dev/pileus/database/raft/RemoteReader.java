@@ -45,26 +45,43 @@ final class RemoteReader {
         return timeout.begin();
     }
 
-    /// Runs a query by sending each of its selects to a member that has a replica.
+    /// Runs a query by sending each of its selects to a member that has a replica. A later select
+    /// may see newer data than an earlier one, but never older data: if another member has to take
+    /// over, whose replica may lag, the query begins again.
     ///
     /// @param atLeast the log index that the answering member must have applied
     <T> T read(Query<T> query, long atLeast, Deadline deadline) {
-        return query.ask(
-                new Reader() {
-                    @Override
-                    public Rows select(String sql, @Nullable Object... arguments) {
-                        return RemoteReader.this.select(sql, arguments, atLeast, deadline);
-                    }
-                });
+        while (true) {
+            try {
+                return query.ask(new OneReplica(atLeast, deadline));
+            } catch (ReplicaChangedException changed) {
+                if (deadline.passed()) {
+                    throw new NoLeaderException(
+                            "no database member answered a whole query in time");
+                }
+            }
+        }
     }
 
     /// Sends a request to the database members in turn until one answers, starting with the one
     /// that answered last.
     ByteReader ask(RequestKind kind, byte[] content, Duration attempt, Deadline deadline) {
+        return ask(kind, content, attempt, deadline, OptionalLong.empty()).content();
+    }
+
+    private record Reply(long member, ByteReader content) {}
+
+    /// Sends a request to the database members in turn, starting with `first` if it is present.
+    private Reply ask(
+            RequestKind kind,
+            byte[] content,
+            Duration attempt,
+            Deadline deadline,
+            OptionalLong first) {
         var reason = "none is known";
         @Nullable IOException cause = null;
         do {
-            for (var member : candidates()) {
+            for (var member : candidates(first.isPresent() ? first : favourite)) {
                 if (cause != null && deadline.passed()) {
                     // Tries no further member after the deadline: a call with a zero timeout would
                     // close a healthy channel.
@@ -74,7 +91,7 @@ final class RemoteReader {
                     var reply = calls.call(member, kind, content, deadline.atMost(attempt));
                     favourite = OptionalLong.of(member);
                     timeout.answered();
-                    return reply;
+                    return new Reply(member, reply);
                 } catch (IOException e) {
                     reason = String.valueOf(e.getMessage());
                     cause = e;
@@ -94,24 +111,47 @@ final class RemoteReader {
         }
     }
 
-    private Rows select(String sql, @Nullable Object[] arguments, long atLeast, Deadline deadline) {
-        var out = new ByteWriter().number(atLeast).text(sql);
-        Values.encode(out, Statement.of(sql, arguments).arguments());
-        var in = ask(RequestKind.QUERY, out.toBytes(), ATTEMPT, deadline);
-        if (!in.flag()) {
-            throw new DatabaseException(in.text());
-        }
-        return RowsCodec.decode(in);
-    }
-
-    private List<Long> candidates() {
+    private List<Long> candidates(OptionalLong first) {
         var members = new ArrayList<>(settings.peers().databaseMembers());
         members.remove(settings.member());
-        favourite.ifPresent(member -> {
+        first.ifPresent(member -> {
             if (members.remove(member)) {
                 members.addFirst(member);
             }
         });
         return members;
+    }
+
+    /// Sends the selects of one run of a query to one member.
+    private final class OneReplica implements Reader {
+        private final long atLeast;
+        private final Deadline deadline;
+        private OptionalLong member = OptionalLong.empty();
+
+        OneReplica(long atLeast, Deadline deadline) {
+            this.atLeast = atLeast;
+            this.deadline = deadline;
+        }
+
+        @Override
+        public Rows select(String sql, @Nullable Object... arguments) {
+            var out = new ByteWriter().number(atLeast).text(sql);
+            Values.encode(out, Statement.of(sql, arguments).arguments());
+            var reply = ask(RequestKind.QUERY, out.toBytes(), ATTEMPT, deadline, member);
+            if (member.orElse(reply.member()) != reply.member()) {
+                throw new ReplicaChangedException();
+            }
+            member = OptionalLong.of(reply.member());
+            var in = reply.content();
+            if (!in.flag()) {
+                throw new DatabaseException(in.text());
+            }
+            return RowsCodec.decode(in);
+        }
+    }
+
+    /// Thrown if two selects of a query were answered by different members.
+    private static final class ReplicaChangedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.database.raft;
 
 import static dev.pileus.database.raft.RaftRole.SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -11,12 +12,15 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Example;
+import dev.pileus.database.Reader;
 import dev.pileus.database.Statement;
 import dev.pileus.database.WriteOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +126,35 @@ class SpareIT {
             spare.write(Batch.of(Example.member(2, "node2")));
             assertThat(TestGroup.names(spare)).containsExactly("node1", "node2");
         }
+    }
+
+    @Test
+    void readsAllSelectsOfAQueryFromOneReplica() throws Exception {
+        try (var group = TestGroup.voters(folder, 3)) {
+            var spare = group.join(4);
+            var crashed = new AtomicBoolean();
+
+            var replicas =
+                    spare.read(reader -> {
+                        var first = replica(reader);
+                        if (!crashed.getAndSet(true)) {
+                            assertThatCode(() -> group.crash(first)).doesNotThrowAnyException();
+                        }
+                        return List.of(first, replica(reader));
+                    });
+
+            assertThat(replicas.getLast()).isEqualTo(replicas.getFirst());
+        }
+    }
+
+    /// Returns the member whose replica answers, by the folder of its file.
+    private long replica(Reader reader) {
+        var file =
+                reader.select("SELECT file FROM pragma_database_list WHERE name = 'main'")
+                        .only()
+                        .text("file");
+        return Long.parseLong(
+                folder.relativize(Path.of(file)).getName(0).toString().replaceAll("\\D", ""));
     }
 
     @Test
