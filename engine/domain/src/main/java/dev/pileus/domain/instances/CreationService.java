@@ -218,7 +218,7 @@ public final class CreationService {
         /// Creates and fills the new instance's volume.
         ///
         /// @return the SQL statements that record the use of its image, which the caller writes;
-        ///     empty if there are none
+        ///   empty if there are none
         Batch fill(StoredInstance instance) throws InterruptedException;
     }
 
@@ -298,8 +298,9 @@ public final class CreationService {
     }
 
     /// Deletes the row of an unbuilt instance whose member is unreachable, releasing its name.
+    /// Keeps a complete instance: only the member's reply may have been lost.
     public void abandon(StoredInstance instance) {
-        database.change(reader -> InstanceStatements.delete(instance));
+        database.change(_ -> InstanceStatements.deleteIfIncomplete(instance));
     }
 
     /// A new instance that has a row and a member, but no files yet.

@@ -237,6 +237,16 @@ final class InstanceStatements {
                 .build();
     }
 
+    /// Deletes the instance's row, unless it is complete or has moved to another member.
+    static Batch deleteIfIncomplete(StoredInstance instance) {
+        return Batch.builder()
+                .run(
+                        "DELETE FROM instances WHERE id = ? AND node_id = ? AND whole = 0",
+                        instance.id(),
+                        instance.member())
+                .build();
+    }
+
     /// Deletes the instance's row, unless it has moved to another member.
     static Batch delete(StoredInstance instance) {
         return Batch.builder()

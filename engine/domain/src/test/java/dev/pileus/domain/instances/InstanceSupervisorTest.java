@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import static dev.pileus.domain.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
@@ -266,6 +267,24 @@ class InstanceSupervisorTest {
 
         assertThat(server.end(forced.join()).err()).isEmpty();
         assertThat(server.containers.up).isEmpty();
+    }
+
+    @Test
+    void aLostReplyAbandonsOnlyAnInstanceThatWasNotBuilt() {
+        var built = server.create("c1", Map.of());
+        var unbuilt =
+                server.creation
+                        .place(
+                                "default",
+                                TestServer.wanted("c2", Map.of(), built.own().devices()),
+                                "")
+                        .instance();
+
+        server.creation.abandon(built);
+        server.creation.abandon(unbuilt);
+
+        assertThat(server.again(built).whole()).isTrue();
+        assertThatThrownBy(() -> server.again(unbuilt)).hasMessageContaining("not found");
     }
 
     @Test
