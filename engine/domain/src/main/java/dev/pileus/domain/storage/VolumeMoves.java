@@ -36,7 +36,7 @@ public final class VolumeMoves {
     /// failure, deletes the copy and restores the original's name.
     ///
     /// @param from the source volume under its permanent name, even if [#setAside] has already
-    ///     given it its temporary name
+    ///   given it its temporary name
     /// @param snapshots the snapshots to take along, oldest first
     public void copy(
             Held held,
@@ -136,6 +136,22 @@ public final class VolumeMoves {
     /// @param name the snapshot's name according to the database
     public void finishSnapshot(Held held, PoolVolume volume, String name) {
         volume.moveSnapshot(Purpose.MOVING.of(held.row()), name);
+    }
+
+    /// Commits a restore or refresh by giving the staged files the name from which recovery puts
+    /// them in place. A user of the volume that comes later finds that name and waits; `unused`
+    /// runs before and after the rename to find an earlier one.
+    ///
+    /// @param unused throws if the volume is in use, which leaves the files staged
+    public static void commitRestore(PoolVolume staged, PoolVolume restored, Runnable unused) {
+        unused.run();
+        staged.moveTo(restored);
+        try {
+            unused.run();
+        } catch (RuntimeException inUse) {
+            restored.moveTo(staged);
+            throw inUse;
+        }
     }
 
     /// Returns the temporary name that a volume has during a move.

@@ -3,6 +3,7 @@ package dev.pileus.domain.transfer;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
 import java.util.List;
@@ -78,8 +79,8 @@ public final class VolumeRefresh {
             if (!snapshots.isEmpty()) {
                 incoming.createFrom(clone, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
             }
-            steps.confirm();
-            (snapshots.isEmpty() ? clone : incoming).moveTo(restored);
+            VolumeMoves.commitRestore(
+                    snapshots.isEmpty() ? clone : incoming, restored, steps::confirm);
             if (!snapshots.isEmpty()) {
                 replay(clone, volume, snapshots, steps);
                 // Renames the staged files before deleting them, or recovery could restore a

@@ -259,10 +259,8 @@ public final class VolumeSnapshotsService {
         demandNoInstance(volume);
         var incoming = places.incoming(volume);
         incoming.createFrom(places.of(volume), snapshot.name(), VolumeSettings.DEFAULT);
-        // Checks again that no instance uses the volume, since copying the snapshot for the restore
-        // may have taken long.
-        demandNoInstance(volume);
-        incoming.moveTo(places.restored(volume));
+        VolumeMoves.commitRestore(
+                incoming, places.restored(volume), () -> demandNoInstance(volume));
         places.of(volume).replaceWith(places.restored(volume));
         events.publish(
                 LifecycleEvent.of("storage-volume-restored", volume.url(here.isClustered()))

@@ -65,7 +65,7 @@ class VolumeRefreshTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fetch two", "confirm"})
+    @ValueSource(strings = {"fetch two", "confirm 1", "confirm 2"})
     void changesNothingBeforeAllHasArrived(String failing) {
         assertThatThrownBy(() -> refresh(failing)).hasMessageContaining(failing);
 
@@ -100,6 +100,7 @@ class VolumeRefreshTest {
 
     private final class FailingSteps implements RefreshSteps {
         private final String failing;
+        private int confirmations;
 
         FailingSteps(String failing) {
             this.failing = failing;
@@ -130,7 +131,7 @@ class VolumeRefreshTest {
 
         @Override
         public void confirm() {
-            reach("confirm");
+            reach("confirm " + ++confirmations);
         }
 
         @Override
