@@ -72,7 +72,8 @@ final class RemovalWatch implements AutoCloseable {
     private void miss() {
         if (!missing) {
             missing = true;
-            LOG.warn("The database has no leader that this member hears of: has it its majority?");
+            LOG.warn(
+                    "This member hears from no database leader: check that most voters run, and that it has not been removed from the cluster");
         }
     }
 
