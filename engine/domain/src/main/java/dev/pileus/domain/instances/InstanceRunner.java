@@ -265,7 +265,11 @@ public final class InstanceRunner {
     /// Publishes the `instance-shutdown` lifecycle event for a temporary stop. Keeps the instance's
     /// last power state RUNNING, so that it is started again later.
     public void stoppedForAWhile(Held held, StoredInstance instance) {
-        setLocalKeys(instance, Map.of(Instance.LAST_POWER, RUNNING));
+        // Avoids the write if it can: the last member of a cluster to shut down has no quorum.
+        var recorded = database.read(reader -> InstancesRepository.find(reader, instance.id()));
+        if (recorded.filter(now -> now.ownSetting(Instance.LAST_POWER).equals(RUNNING)).isEmpty()) {
+            setLocalKeys(instance, Map.of(Instance.LAST_POWER, RUNNING));
+        }
         publish("instance-shutdown", instance);
     }
 

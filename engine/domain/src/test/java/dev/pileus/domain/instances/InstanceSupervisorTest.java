@@ -9,6 +9,9 @@ import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
+import dev.pileus.database.Database.Query;
+import dev.pileus.database.DatabaseException.NoLeaderException;
+import dev.pileus.domain.OtherDatabase;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName;
@@ -314,6 +317,36 @@ class InstanceSupervisorTest {
         server.database.write(Batch.builder().run("DROP TRIGGER lost").build());
         server.keeper.reconcile();
         assertThat(server.containers.up).containsKey("c1");
+    }
+
+    // recording a stop needs no devices, templates or random names
+    @SuppressWarnings("NullAway")
+    @Test
+    void theLastMemberToShutDownNeedsNoQuorum() throws InterruptedException {
+        var instance = server.create("c1", Map.of());
+        assertThat(server.change(instance, "start", false)).isEmpty();
+        var alone =
+                new OtherDatabase(server.database) {
+                    @Override
+                    public <T> T readLatest(Query<T> query) {
+                        throw new NoLeaderException("no majority");
+                    }
+                };
+        var runner =
+                new InstanceRunner(
+                        alone,
+                        server.containers,
+                        server.launches,
+                        null,
+                        server.volumes,
+                        null,
+                        server.events,
+                        server.clock,
+                        null);
+
+        server.work.alone(instance.id(), held -> runner.stoppedForAWhile(held, instance));
+
+        assertThat(server.again(instance).ownSetting(Instance.LAST_POWER)).isEqualTo("RUNNING");
     }
 
     @Test
