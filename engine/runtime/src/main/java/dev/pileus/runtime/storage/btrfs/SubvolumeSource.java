@@ -49,10 +49,7 @@ record SubvolumeSource(PoolFolder folder) implements BtrfsSource {
     @Override
     public void activate() {
         if (!isOnBtrfs(folder.path()) || !folder.isMarked()) {
-            throw new ApiException(
-                    500,
-                    "Source path '%s' does not hold the pool; is its file system mounted?"
-                            .formatted(folder.path()));
+            throw folder.notMounted();
         }
     }
 

@@ -66,6 +66,16 @@ public final class DirDriver implements PoolDriver {
         return Map.of(SOURCE, folder.path().toString());
     }
 
+    /// Refuses a directory that does not hold the pool, such as the mount point of a missing disk:
+    /// volumes created there would be hidden once the disk is mounted.
+    @Override
+    public void activate(String pool, Map<String, String> config) {
+        var folder = folder(pool, config);
+        if (!folder.isMarked() && !folder.hasLayout()) {
+            throw folder.notMounted();
+        }
+    }
+
     @Override
     public void delete(String pool, Map<String, String> config) {
         folder(pool, config).delete();

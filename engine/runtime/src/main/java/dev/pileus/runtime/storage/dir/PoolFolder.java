@@ -98,6 +98,19 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         return Files.exists(path.resolve(OWNER));
     }
 
+    /// Returns whether the directory has all subdirectories of a pool.
+    boolean hasLayout() {
+        return PARTS.stream().map(path::resolve).allMatch(Files::isDirectory);
+    }
+
+    /// Returns the 500 error for a directory in which a created pool is not found.
+    public ApiException notMounted() {
+        return new ApiException(
+                500,
+                "Source path '%s' does not hold the pool; is its file system mounted?"
+                        .formatted(path));
+    }
+
     public boolean belongsToAnother() {
         try {
             return isMarked() && !Files.readString(path.resolve(OWNER)).equals(owner());

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage.dir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -90,6 +91,30 @@ class DirDriverTest {
                 "Storage pool directory '%s' isn't empty".formatted(elsewhere),
                 () -> driver.delete("p", config));
         assertThat(elsewhere.resolve("containers/c1")).exists();
+    }
+
+    @Test
+    void refusesAPoolWhoseFileSystemIsNotMounted() throws IOException {
+        var config = driver.create("p", source(elsewhere));
+        driver.activate("p", config);
+        Files.move(elsewhere, folder.resolve("unmounted"));
+        var text =
+                "Source path '%s' does not hold the pool; is its file system mounted?"
+                        .formatted(elsewhere);
+
+        refused(text, () -> driver.activate("p", config));
+        Files.createDirectory(elsewhere);
+        refused(text, () -> driver.activate("p", config));
+        Files.createDirectories(elsewhere.resolve("containers/stray"));
+        refused(text, () -> driver.activate("p", config));
+    }
+
+    @Test
+    void acceptsAnUnmarkedDirectoryWithThePoolsLayout() throws IOException {
+        var config = driver.create("p", source(elsewhere));
+        Files.delete(elsewhere.resolve(".pileus-pool"));
+
+        assertThatCode(() -> driver.activate("p", config)).doesNotThrowAnyException();
     }
 
     @Test
