@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The volumes of a `cephfs` pool, laid out as in Incus: `custom/PROJECT_NAME`, with snapshots in
 /// its `.snap`. CephFS has no clones, so they are copies.
@@ -20,16 +22,19 @@ final class CephFsVolumes extends MountedVolumes {
     static final Set<PoolFeature> FEATURES =
             Set.of(PoolFeature.SHARED, PoolFeature.MULTI_MOUNT, PoolFeature.QUOTAS);
 
-    private static final String SNAPSHOTS = ".snap";
+    private static final Logger LOG = LoggerFactory.getLogger(CephFsVolumes.class);
     private static final String QUOTA = "ceph.quota.max_bytes";
 
     private final PoolMount pool;
     private final RemoteFiles files;
+    private final Trash trash;
 
     CephFsVolumes(PoolMount pool, RemoteFiles files) {
         super(pool.mount().point());
         this.pool = pool;
         this.files = files;
+        this.trash =
+                new Trash(files, pool.mount().point().resolve(directory(VolumeName.Kind.CUSTOM)));
     }
 
     @Override
@@ -43,7 +48,10 @@ final class CephFsVolumes extends MountedVolumes {
             return Map.of();
         }
         pool.connect();
-        var volumes = files.list(List.of(pool.mount().point().resolve(directory(kind))));
+        var volumes =
+                files.list(List.of(pool.mount().point().resolve(directory(kind)))).stream()
+                        .filter(folder -> !Trash.holds(folder))
+                        .toList();
         var snapshots = snapshotsIn(volumes);
         return volumes.stream()
                 .collect(
@@ -72,13 +80,10 @@ final class CephFsVolumes extends MountedVolumes {
                 .toList();
     }
 
-    /// Returns the CephFS snapshots of directories, without those inherited from parent
-    /// directories, whose names start with an underscore.
     private List<Path> snapshotsIn(List<Path> folders) {
-        var snapshots =
-                files.list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList());
+        var snapshots = files.snapshots(folders);
         pool.confirmAbsences();
-        return snapshots.stream().filter(snapshot -> !name(snapshot).startsWith("_")).toList();
+        return snapshots;
     }
 
     @Override
@@ -105,15 +110,9 @@ final class CephFsVolumes extends MountedVolumes {
 
     @Override
     public void delete(VolumeName volume) {
-        if (!exists(volume)) {
-            return;
+        if (exists(volume)) {
+            trash.delete(path(volume));
         }
-        // Deletes the snapshots of every subdirectory first: containers can take them anywhere, and
-        // each keeps its directory from being removed.
-        snapshotsIn(files.directories(path(volume)))
-                .forEach(snapshot -> files.run("rmdir", snapshot));
-        files.runLong("rm", "--recursive", "--force", "--one-file-system", path(volume));
-        flushEntry(volume);
     }
 
     @Override
@@ -199,7 +198,13 @@ final class CephFsVolumes extends MountedVolumes {
 
     @Override
     public void tidy() {
-        // Does nothing: this driver never defers a deletion.
+        try {
+            if (pool.isConnected()) {
+                trash.empty();
+            }
+        } catch (ApiException e) {
+            LOG.warn("Cannot tidy up {}: {}", pool.mount().point(), e.text());
+        }
     }
 
     private long quota(VolumeName volume) {
@@ -217,7 +222,9 @@ final class CephFsVolumes extends MountedVolumes {
     private Path path(VolumeName volume, String snapshot) {
         return snapshot.isEmpty()
                 ? path(volume)
-                : path(volume).resolve(SNAPSHOTS).resolve(snapshot.replaceFirst("^[_%]", "%$0"));
+                : path(volume)
+                        .resolve(RemoteFiles.SNAPSHOTS)
+                        .resolve(snapshot.replaceFirst("^[_%]", "%$0"));
     }
 
     private static String snapshotName(Path snapshot) {

@@ -65,6 +65,7 @@ record PoolDirectory(CephClient client, CephFsKeys keys, CephFsMount root) {
         if (hasFileSystem()) {
             inside(folder -> {
                 if (isOwn(folder)) {
+                    new Trash(files(), folder.resolve(VOLUMES)).empty();
                     files().succeeds("rmdir", folder.resolve(VOLUMES));
                     files().run("rm", "--force", folder.resolve(CLAIM));
                     if (!keys.directory().isEmpty()) {

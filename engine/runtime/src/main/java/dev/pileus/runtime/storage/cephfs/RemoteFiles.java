@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// Accesses the files of a CephFS through child processes, which can time out when Ceph does not
 /// answer. A thread of the daemon would hang in the kernel.
 record RemoteFiles(CephHost host) {
+    static final String SNAPSHOTS = ".snap";
     static final StorageTool GETFATTR = new StorageTool("getfattr", "attr");
     static final StorageTool SETFATTR = new StorageTool("setfattr", "attr");
     private static final StorageTool FIND = new StorageTool("find", "findutils");
@@ -45,6 +46,14 @@ record RemoteFiles(CephHost host) {
                     return paths(
                             isOnlyMissing(ended) ? ended.output() : CephHost.output(FIND, ended));
                 })
+                .toList();
+    }
+
+    /// Returns the CephFS snapshots of directories, without those inherited from parent
+    /// directories, whose names start with an underscore.
+    List<Path> snapshots(List<Path> folders) {
+        return list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList()).stream()
+                .filter(snapshot -> !String.valueOf(snapshot.getFileName()).startsWith("_"))
                 .toList();
     }
 

@@ -8,14 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.runtime.storage.VolumeDriverContract;
 import dev.pileus.runtime.storage.ceph.CephMember;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -85,6 +88,31 @@ class CephFsVolumesIT extends VolumeDriverContract {
         assertThat(driver().usage(volume, "_s").used()).isEqualTo(3);
         driver().delete(volume);
         assertThat(driver().exists(volume)).isFalse();
+    }
+
+    @Test
+    void interruptedDeletionLeavesNoPartOfTheVolumeUnderItsName() throws Exception {
+        var staged = filled(Purpose.RESTORED.of(7), "one");
+        var folder = driver().path(staged);
+        for (var i = 0; i < 1000; i++) {
+            Files.createFile(folder.resolve("file" + i));
+        }
+        var deletion = new FutureTask<>(() -> driver().delete(staged), staged);
+        var thread = Thread.ofPlatform().start(deletion);
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> entries(folder) < 1000);
+        thread.interrupt();
+        thread.join();
+
+        assertThat(driver().list(staged.kind())).isEmpty();
+        driver().tidy();
+        assertThat(folder.getParent()).isEmptyDirectory();
+    }
+
+    private static int entries(Path folder) {
+        var names = folder.toFile().list();
+        return names == null ? 0 : names.length;
     }
 
     @Test
