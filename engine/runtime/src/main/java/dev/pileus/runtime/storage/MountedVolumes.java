@@ -51,12 +51,6 @@ public abstract class MountedVolumes implements VolumeDriver {
     }
 
     @Override
-    public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
-        copy(staged, CURRENT, volume, CURRENT);
-        delete(staged);
-    }
-
-    @Override
     public Usage usage(VolumeName volume, String snapshot) {
         try (var files = open(volume, snapshot)) {
             return FileSystemUsage.of(files.path()).space();

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The volumes of a `ceph` pool: one RBD image each, with a file system on it.
 final class CephVolumes extends MountedVolumes {
@@ -25,6 +27,7 @@ final class CephVolumes extends MountedVolumes {
                     PoolFeature.COPY_ON_WRITE,
                     PoolFeature.QUOTAS);
 
+    private static final Logger LOG = LoggerFactory.getLogger(CephVolumes.class);
     private static final long BLOCK = 8192;
     private static final long SMALLEST = 8 << 20;
     private static final long SMALLEST_CLONE = 1 << 30;
@@ -131,20 +134,40 @@ final class CephVolumes extends MountedVolumes {
 
     /// Replaces a volume's files with those of `staged`. If that is an unmodified clone of one of
     /// the volume's snapshots, rolls the RBD image back, which keeps their data shared; otherwise
-    /// copies the files.
+    /// copies the files. A smaller volume first gets the size of `staged`, so that they fit.
     @Override
     public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
         var image = names.image(volume);
         var clone = images.known(names.image(staged));
+        var size = images.known(image).size();
         if (!isMounted(staged)
                 && clone.parent().startsWith(image + "@")
-                && clone.size() == images.known(image).size()
+                && clone.size() >= size
                 && images.allocated(names.image(staged)) == 0) {
             free(volume);
             images.rollBack(clone.parent());
-            delete(staged);
         } else {
-            super.replace(volume, staged);
+            // Grows the file system also if the sizes are equal, in case an earlier call was
+            // interrupted after growing the image.
+            if (clone.size() >= size) {
+                resize(volume, clone.size());
+            }
+            copy(staged, CURRENT, volume, CURRENT);
+        }
+        delete(staged);
+        if (clone.size() > size) {
+            shrinkIfPossible(volume, size);
+        }
+    }
+
+    private void shrinkIfPossible(VolumeName volume, long bytes) {
+        try {
+            resize(volume, bytes);
+        } catch (ApiException e) {
+            LOG.warn(
+                    "The restored volume {} keeps the size of its snapshot: {}",
+                    volume.name(),
+                    e.text());
         }
     }
 

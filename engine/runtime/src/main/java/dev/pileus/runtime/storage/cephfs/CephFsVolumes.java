@@ -108,6 +108,21 @@ final class CephFsVolumes extends MountedVolumes {
         flushEntry(to);
     }
 
+    /// Replaces a volume's files while its quota is lifted, since those of a snapshot may exceed
+    /// it. The quota is kept on `staged` meanwhile, so that a repeated call finds it.
+    @Override
+    public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
+        pool.connect();
+        var quota = quota(volume);
+        if (quota > 0) {
+            resize(staged, quota);
+            resize(volume, 0);
+        }
+        copy(staged, CURRENT, volume, CURRENT);
+        resize(volume, quota(staged));
+        delete(staged);
+    }
+
     @Override
     public void delete(VolumeName volume) {
         if (exists(volume)) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.runtime.storage.VolumeDriverContract;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,48 @@ class CephVolumesIT extends VolumeDriverContract {
 
         assertThat(driver().usage(volume("a"), VolumeDriver.CURRENT).total()).isEqualTo(512 * MIB);
         assertThat(read(volume("a"))).isEqualTo("one");
+    }
+
+    @Test
+    void growsForTheFilesThatReplaceItsOwn() throws Exception {
+        driver().create(volume("a"), new VolumeSettings(32 * MIB, ""));
+        var staged = filled(Purpose.RESTORED.of(7), "one");
+        fill(driver().mount(staged).resolve("big"), 40);
+
+        driver().replace(volume("a"), staged);
+
+        assertThat(driver().mount(volume("a")).resolve("big")).hasSize(40 * MIB);
+        assertThat(driver().exists(staged)).isFalse();
+    }
+
+    @Test
+    void keepsItsLoweredSizeIfTheRestoredFilesFit() throws Exception {
+        var volume = filled("a", "one");
+        driver().snapshot(volume, "s");
+        write(volume, "two");
+        driver().resize(volume, 64 * MIB);
+
+        driver().clone(volume, "s", volume(Purpose.RESTORED.of(7)));
+        driver().replace(volume, volume(Purpose.RESTORED.of(7)));
+
+        assertThat(read(volume)).isEqualTo("one");
+        assertThat(driver().usage(volume, VolumeDriver.CURRENT).total()).isEqualTo(64 * MIB);
+    }
+
+    @Test
+    void restoresASnapshotThatExceedsTheLoweredSize() throws Exception {
+        var volume = filled("a", "one");
+        fill(driver().mount(volume).resolve("big"), 80);
+        driver().snapshot(volume, "s");
+        Files.delete(driver().mount(volume).resolve("big"));
+        driver().resize(volume, 48 * MIB);
+
+        driver().clone(volume, "s", volume(Purpose.RESTORED.of(7)));
+        driver().replace(volume, volume(Purpose.RESTORED.of(7)));
+
+        assertThat(driver().mount(volume).resolve("big")).hasSize(80 * MIB);
+        assertThat(driver().usage(volume, VolumeDriver.CURRENT).total()).isEqualTo(SMALL.size());
+        assertThat(driver().list(volume.kind())).containsOnlyKeys("a");
     }
 
     @Test

@@ -116,6 +116,22 @@ class CephFsVolumesIT extends VolumeDriverContract {
     }
 
     @Test
+    void restoresASnapshotThatExceedsTheLoweredSize() throws Exception {
+        var volume = filled("a", "one");
+        fill(driver().mount(volume).resolve("big"), 80);
+        driver().snapshot(volume, "s");
+        Files.delete(driver().mount(volume).resolve("big"));
+        driver().resize(volume, 48 * MIB);
+
+        driver().clone(volume, "s", volume(Purpose.RESTORED.of(7)));
+        driver().replace(volume, volume(Purpose.RESTORED.of(7)));
+
+        assertThat(driver().mount(volume).resolve("big")).hasSize(80 * MIB);
+        assertThat(driver().usage(volume, VolumeDriver.CURRENT).total()).isEqualTo(48 * MIB);
+        assertThat(driver().list(volume.kind())).containsOnlyKeys("a");
+    }
+
+    @Test
     void fencesOneMemberWhichThenMountsAfreshAndLeaves() throws IOException {
         var volume = filled("a", "one");
         var other = another().join();
