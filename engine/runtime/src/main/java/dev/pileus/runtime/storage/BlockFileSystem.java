@@ -100,7 +100,7 @@ public enum BlockFileSystem {
             XFS_GROWFS.run(point.toString());
             return true;
         }
-        var ended = RESIZE2FS.attempt(device.toString());
+        var ended = RESIZE2FS.attemptLong(device.toString());
         if (ended.errors().contains("Permission denied to resize")) {
             return false;
         }
@@ -108,9 +108,10 @@ public enum BlockFileSystem {
         return true;
     }
 
-    /// Resizes an ext4 that is not mounted; 400 if its files do not fit.
+    /// Resizes an ext4 that is not mounted; 400 if its files do not fit. A failure or an
+    /// interruption can damage it, so the caller must keep a copy or a snapshot.
     public static void resizeExt4(Path device, long bytes) {
-        var check = E2FSCK.attempt("-f", "-p", device.toString());
+        var check = E2FSCK.attemptLong("-f", "-p", device.toString());
         // Accepts exit code 1, with which e2fsck reports a correction, such as of a missing
         // lost+found.
         if (check.code() > 1) {
@@ -119,7 +120,7 @@ public enum BlockFileSystem {
                     "The file system of the volume needs a repair: "
                             + (check.output() + check.errors()).strip());
         }
-        var ended = RESIZE2FS.attempt(device.toString(), bytes / 1024 + "K");
+        var ended = RESIZE2FS.attemptLong(device.toString(), bytes / 1024 + "K");
         if (ended.errors().contains("smaller than minimum")
                 || ended.errors().contains("No space left")) {
             throw new ApiException(

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// @param debianPackage the package that provides it, for error messages
 public record StorageTool(String program, String debianPackage) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration LONG_TIMEOUT = Duration.ofHours(12);
 
     /// Returns an error text that names the first missing program and its package; empty if all are
     /// installed.
@@ -35,7 +36,7 @@ public record StorageTool(String program, String debianPackage) {
     ///
     /// @param bytes the limit of the output
     public String runKeeping(int bytes, String... arguments) {
-        return output(attempt(command(arguments).keeping(bytes)));
+        return output(attempt(command(arguments).keeping(bytes), TIMEOUT));
     }
 
     String output(HostProgram.Ended ended) {
@@ -49,20 +50,26 @@ public record StorageTool(String program, String debianPackage) {
     ///
     /// @throws ApiException 500 if it is missing, is interrupted or takes more than ten minutes
     public HostProgram.Ended attempt(String... arguments) {
-        return attempt(command(arguments));
+        return attempt(command(arguments), TIMEOUT);
+    }
+
+    /// Runs the program as [#attempt] does, but for up to twelve hours, for work that grows with
+    /// the size of a volume.
+    HostProgram.Ended attemptLong(String... arguments) {
+        return attempt(command(arguments), LONG_TIMEOUT);
     }
 
     private HostProgram command(String... arguments) {
         return HostProgram.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList());
     }
 
-    private HostProgram.Ended attempt(HostProgram command) {
+    private HostProgram.Ended attempt(HostProgram command, Duration timeout) {
         obstacle(this)
                 .ifPresent(why -> {
                     throw new ApiException(500, "Cannot use the storage pool: " + why);
                 });
         try {
-            return command.run(TIMEOUT);
+            return command.run(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(500, program + " was interrupted");

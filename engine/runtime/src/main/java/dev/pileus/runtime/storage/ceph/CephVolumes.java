@@ -102,14 +102,13 @@ final class CephVolumes extends MountedVolumes {
             derive(at(from, snapshot), to);
         } else if (from.kind() == VolumeName.Kind.IMAGE && !isMounted(from)) {
             if (!images.snapshots(origin).contains(ImageNames.READONLY)) {
-                images.snapshot(origin, ImageNames.READONLY);
+                takeSnapshot(from, ImageNames.READONLY);
             }
             derive(origin + "@" + ImageNames.READONLY, to);
         } else {
             var moment = "clone_" + names.image(to);
             images.removeSnapshot(origin, moment);
-            mounts.flush(path(from));
-            images.snapshot(origin, moment);
+            takeSnapshot(from, moment);
             try {
                 derive(origin + "@" + moment, to);
             } finally {
@@ -139,6 +138,7 @@ final class CephVolumes extends MountedVolumes {
     public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
         var image = names.image(volume);
         var clone = images.known(names.image(staged));
+        mounts.undoUnfinishedResize(image, path(volume));
         var size = images.known(image).size();
         if (!isMounted(staged)
                 && clone.parent().startsWith(image + "@")
@@ -197,8 +197,13 @@ final class CephVolumes extends MountedVolumes {
     @Override
     public void snapshot(VolumeName volume, String name) {
         deleteSnapshot(volume, name);
+        takeSnapshot(volume, ImageNames.snapshot(name));
+    }
+
+    private void takeSnapshot(VolumeName volume, String snapshot) {
+        mounts.undoUnfinishedResize(names.image(volume), path(volume));
         mounts.flush(path(volume));
-        images.snapshot(names.image(volume), ImageNames.snapshot(name));
+        images.snapshot(names.image(volume), snapshot);
     }
 
     @Override

@@ -62,13 +62,15 @@ final class ImageMounts {
     }
 
     /// Maps and locks an RBD image, runs the work on its device, and releases the image afterwards
-    /// unless it is mounted.
+    /// unless it is mounted. Rolls back an unfinished resize first.
     void withDevice(String image, Path point, Consumer<Mapping> work) {
         PathLocks.run(
                 point,
                 () -> {
                     var mapping = mapping(image);
-                    var held = mapping.isHeld();
+                    // Maps anew after an unfinished resize. That fails with 409 while the resize2fs
+                    // of a killed daemon still writes to the device.
+                    var held = mapping.isHeld() && !hasUnfinishedResize(image, point);
                     if (!held) {
                         unmount(image, point);
                     }
@@ -78,10 +80,27 @@ final class ImageMounts {
                             () -> {
                                 if (!held) {
                                     mapping.hold();
+                                    if (hasUnfinishedResize(image, point)) {
+                                        images.rollBack(image + "@" + ImageNames.RESIZING);
+                                        images.removeSnapshot(image, ImageNames.RESIZING);
+                                    }
                                 }
                                 work.accept(mapping);
                             });
                 });
+    }
+
+    /// Rolls back a resize that has failed or was interrupted, if there is one. Must precede every
+    /// use of an image's data that does not go through [#withDevice].
+    void undoUnfinishedResize(String image, Path point) {
+        if (hasUnfinishedResize(image, point)) {
+            withDevice(image, point, _ -> {});
+        }
+    }
+
+    private boolean hasUnfinishedResize(String image, Path point) {
+        return !MountPoints.isMounted(point)
+                && images.snapshots(image).contains(ImageNames.RESIZING);
     }
 
     /// Creates a file system in a new image.

@@ -20,6 +20,9 @@ record ImageNames(String filesystem) {
     /// The name of the RBD snapshot of an unpacked instance image, from which instances are cloned.
     static final String READONLY = "readonly";
 
+    /// The name of the RBD snapshot that exists while an unmounted file system is resized.
+    static final String RESIZING = "resizing";
+
     private static final String SNAPSHOT = "snapshot_";
     private static final Pattern ENCODED = Pattern.compile("([\\w.:+=,~-]|%[0-9A-F]{2})+");
 

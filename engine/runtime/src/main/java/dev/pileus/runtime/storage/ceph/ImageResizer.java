@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// Resizes an RBD image together with its file system, in an order that never leaves the file
-/// system larger than the image. An interrupted call can be repeated.
+/// system larger than the image. An unmounted ext4 is resized under an RBD snapshot, to which
+/// [ImageMounts] rolls back after a failure or an interruption.
 record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path point) {
     void resize(long bytes) {
         PathLocks.run(
@@ -18,6 +19,7 @@ record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path poi
                     try {
                         mounts.withDevice(image, point, mapping -> resize(mapping, bytes));
                     } finally {
+                        mounts.undoUnfinishedResize(image, point);
                         if (mounted && !MountPoints.isMounted(point)) {
                             mounts.mount(image, point);
                         } else if (!mounted) {
@@ -37,7 +39,7 @@ record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path poi
             unmounted(
                     "shrunk",
                     held -> {
-                        BlockFileSystem.resizeExt4(held.device(), bytes);
+                        resizeExt4(held, bytes);
                         held.resize(bytes);
                     });
             return;
@@ -48,9 +50,7 @@ record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path poi
         }
         if (!MountPoints.isMounted(point) || !type.growMounted(mapping.device(), point)) {
             try {
-                unmounted(
-                        "grown on this host",
-                        held -> BlockFileSystem.resizeExt4(held.device(), bytes));
+                unmounted("grown on this host", held -> resizeExt4(held, bytes));
             } catch (ApiException e) {
                 if (e.status() == 400) {
                     mapping.resize(present);
@@ -58,6 +58,13 @@ record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path poi
                 throw e;
             }
         }
+    }
+
+    /// Resizes the unmounted file system. The snapshot stays if that fails.
+    private void resizeExt4(Mapping mapping, long bytes) {
+        images.snapshot(image, ImageNames.RESIZING);
+        BlockFileSystem.resizeExt4(mapping.device(), bytes);
+        images.removeSnapshot(image, ImageNames.RESIZING);
     }
 
     /// Unmounts the RBD image and runs the work on its device; 400 if it is in use.

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.ceph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
@@ -12,7 +13,10 @@ import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -133,5 +137,70 @@ class CephVolumesIT extends VolumeDriverContract {
         }
 
         assertThat(driver().isMounted(volume)).isTrue();
+    }
+
+    @Test
+    void undoesAnInterruptedResizeBeforeTheNextUse() throws Exception {
+        var volume = filled("a", "one");
+
+        damageAsInAResize(volume);
+        assertThat(driver().list(volume.kind())).isEqualTo(Map.of("a", List.of()));
+        assertThat(read(volume)).isEqualTo("one");
+
+        damageAsInAResize(volume);
+        driver().snapshot(volume, "s");
+        assertThat(read(volume, "s")).isEqualTo("one");
+
+        damageAsInAResize(volume);
+        driver().resize(volume, 64 * MIB);
+        assertThat(read(volume)).isEqualTo("one");
+        assertThat(ceph.run("rbd", "snap", "ls", "volumes/container_a")).doesNotContain("resizing");
+    }
+
+    @Test
+    void anInterruptedResizeDoesNotUndoALaterRestore() throws Exception {
+        var volume = filled("a", "one");
+        driver().snapshot(volume, "s");
+        write(volume, "two");
+        damageAsInAResize(volume);
+
+        driver().clone(volume, "s", volume(Purpose.RESTORED.of(7)));
+        driver().replace(volume, volume(Purpose.RESTORED.of(7)));
+
+        assertThat(read(volume)).isEqualTo("one");
+    }
+
+    @Test
+    void keepsItsFilesIfAShrinkIsInterrupted() throws Exception {
+        var volume = filled("a", "one");
+        fill(driver().mount(volume).resolve("gap"), 60);
+        fill(driver().mount(volume).resolve("big"), 30);
+        var content = Files.readAllBytes(driver().mount(volume).resolve("big"));
+        Files.delete(driver().mount(volume).resolve("gap"));
+        var shrink = new FutureTask<>(() -> driver().resize(volume, 80 * MIB), volume);
+        var thread = Thread.ofPlatform().start(shrink);
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> shrink.isDone() || isResizing());
+        thread.interrupt();
+        thread.join();
+
+        assertThat(ceph.run("rbd", "snap", "ls", "volumes/container_a")).contains("resizing");
+        assertThat(Files.readAllBytes(driver().mount(volume).resolve("big"))).isEqualTo(content);
+        assertThat(ceph.run("rbd", "snap", "ls", "volumes/container_a")).isEmpty();
+    }
+
+    private static boolean isResizing() {
+        return ProcessHandle.current()
+                .children()
+                .anyMatch(child -> child.info().command().orElse("").endsWith("resize2fs"));
+    }
+
+    /// Leaves the snapshot that precedes a resize, and overwrites the start of the file system.
+    private void damageAsInAResize(VolumeName volume) {
+        var image = "volumes/container_" + volume.name();
+        driver().unmount(volume);
+        ceph.run("rbd", "snap", "create", image + "@resizing");
+        ceph.run("rbd", "bench", "--io-type=write", "--io-size=64K", "--io-total=64K", image);
     }
 }
