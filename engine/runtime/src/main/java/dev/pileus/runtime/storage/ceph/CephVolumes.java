@@ -136,6 +136,11 @@ final class CephVolumes extends MountedVolumes {
     /// copies the files. A smaller volume first gets the size of `staged`, so that they fit.
     @Override
     public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
+        if (images.info(names.image(staged)).isEmpty() && exists(staged)) {
+            // Only the removal is left: Ceph lists a partly removed image, but cannot open it.
+            delete(staged);
+            return;
+        }
         var image = names.image(volume);
         var clone = images.known(names.image(staged));
         mounts.undoUnfinishedResize(image, path(volume));

@@ -112,6 +112,31 @@ class CephVolumesIT extends VolumeDriverContract {
     }
 
     @Test
+    void completesARestoreThatWasInterruptedWhileDeletingItsCopy() throws Exception {
+        var volume = filled("a", "one");
+        var staged = filled(Purpose.RESTORED.of(7), "one");
+        driver().unmount(staged);
+        // Enlarges the image, so that its removal takes some seconds.
+        ceph.run("rbd", "resize", "--size=40G", "volumes/container_" + staged.name());
+        var thread = Thread.ofPlatform().start(new FutureTask<>(() -> driver().delete(staged), 0));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        !ceph.run("rados", "-p", "volumes", "listomapkeys", "rbd_directory")
+                                .contains("restored"));
+        thread.interrupt();
+        thread.join();
+        assertThat(driver().exists(staged)).isTrue();
+
+        // Retries, since Ceph lists the killed client as a watcher for 30 s.
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> driver().replace(volume, staged));
+
+        assertThat(read(volume)).isEqualTo("one");
+        assertThat(driver().exists(staged)).isFalse();
+    }
+
+    @Test
     void growsXfsBesideItsOrigin() throws Exception {
         driver().create(volume("a"), new VolumeSettings(320 * MIB, "xfs"));
         write(volume("a"), "one");
