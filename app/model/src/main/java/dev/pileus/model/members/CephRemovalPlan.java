@@ -12,6 +12,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NoticeWords;
@@ -68,17 +69,18 @@ public sealed interface CephRemovalPlan {
         }
 
         @Override
-        public List<Step> steps() {
-            return check.steps().stream().map(this::step).toList();
+        public List<Step> steps(boolean force) {
+            return check.steps().stream().map(step -> step(step, force)).toList();
         }
 
-        private Step step(CephRemoval.Step step) {
+        private Step step(CephRemoval.Step step, boolean force) {
             var key = "members.remove.ceph." + step.name();
             var effect =
                     step == CephRemoval.Step.HAND_OVER && check.successors().isEmpty()
                             ? Phrase.of("members.remove.ceph.noSuccessor")
                             : Phrase.of(key + ".effect");
-            return new Step(member, Phrase.of(key), effect, "", new Part(member, step, services));
+            var part = new Part(member, step, services, force);
+            return new Step(member, Phrase.of(key), effect, "", part);
         }
 
         @Override
@@ -152,6 +154,13 @@ public sealed interface CephRemovalPlan {
     }
 
     default List<Step> steps() {
+        return steps(false);
+    }
+
+    /// Returns the steps that take the member out of Ceph.
+    ///
+    /// @param force whether the member is lost for good, with its instances
+    default List<Step> steps(boolean force) {
         return List.of();
     }
 
@@ -165,12 +174,18 @@ public sealed interface CephRemovalPlan {
         return all.stream()
                 .filter(step -> !done.contains(step))
                 .limit(1)
-                .anyMatch(steps()::contains);
+                .anyMatch(step -> step.task() instanceof Part);
     }
 
     /// Runs one step of [CephRemoval].
-    record Part(String member, CephRemoval.Step step, CephServices services)
+    ///
+    /// @param force whether the member is lost for good, with its instances
+    record Part(String member, CephRemoval.Step step, CephServices services, boolean force)
             implements StepPlan.Task {
+        public Part(String member, CephRemoval.Step step, CephServices services) {
+            this(member, step, services, false);
+        }
+
         @Override
         public void run(ServerApi server) {
             run(server, _ -> {});
@@ -178,10 +193,25 @@ public sealed interface CephRemovalPlan {
 
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
+            if (!force && step.requiresEmptyMember()) {
+                requireNoInstances(server);
+            }
             try {
                 CephRemoval.of(server, services, member).run(step, progress(share));
             } catch (CloudException e) {
                 throw new StepPlan.FailedException(NoticeWords.of(e.notice()));
+            }
+        }
+
+        private void requireNoInstances(ServerApi server) {
+            var staying =
+                    server.instances().list().stream()
+                            .filter(instance -> instance.location().equals(member))
+                            .map(InstanceKey::of)
+                            .toList();
+            if (!staying.isEmpty()) {
+                throw new StepPlan.FailedException(
+                        RemovalRemarks.staying(member, staying).sentences());
             }
         }
 

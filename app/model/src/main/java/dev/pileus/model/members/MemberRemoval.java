@@ -281,7 +281,7 @@ public record MemberRemoval(
             volumes.forEach(
                     volume -> volume.target().ifPresent(target -> steps.add(step(volume, target))));
         }
-        steps.addAll(ceph.steps());
+        steps.addAll(ceph.steps(!removal.answers()));
         steps.add(
                 removal.answers()
                         ? new Step(

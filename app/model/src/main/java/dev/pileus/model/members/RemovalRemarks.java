@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -30,15 +31,7 @@ final class RemovalRemarks {
                 .forEach(obstacle ->
                         obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle))));
         if (!removal.staying().isEmpty()) {
-            obstacles.add(
-                    new Remark(
-                            Tone.DANGER,
-                            Phrase.of(
-                                    "members.remove.staying",
-                                    InstanceTexts.names(removal.staying()),
-                                    removal.staying().size(),
-                                    removal.member()),
-                            Phrase.of("members.remove.staying.detail")));
+            obstacles.add(staying(removal.member(), removal.staying()));
         }
         var kept = volumes.stream().filter(volume -> volume.target().isEmpty()).toList();
         if (removal.answers() && !kept.isEmpty()) {
@@ -60,6 +53,18 @@ final class RemovalRemarks {
         }
         obstacles.addAll(plan.ceph().obstacles());
         return obstacles;
+    }
+
+    /// Returns the obstacle that names the instances left on a member.
+    static Remark staying(String member, List<InstanceKey> instances) {
+        return new Remark(
+                Tone.DANGER,
+                Phrase.of(
+                        "members.remove.staying",
+                        InstanceTexts.names(instances),
+                        instances.size(),
+                        member),
+                Phrase.of("members.remove.staying.detail"));
     }
 
     List<Remark> cautions() {

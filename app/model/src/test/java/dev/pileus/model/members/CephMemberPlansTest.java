@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Test;
 class CephMemberPlansTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private static final String MEMBER = "/1.0/cluster/members/m2";
+    private static final String LAUNCHED =
+            "[{\"project\":\"default\",\"name\":\"late\",\"location\":\"m2\"}]";
     private static final PlanningContext CONTEXT = PlanningContext.of("").withVolumes(Map.of());
 
     private final FakeCeph ceph = new FakeCeph("m1", "m2", "m3", "m4");
@@ -53,6 +55,7 @@ class CephMemberPlansTest {
         server.answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members))
                 .answers("GET " + MEMBER, Json.mapper().writeValueAsString(members.get(1)))
                 .answers("PUT " + MEMBER, "{}")
+                .answers("/1.0/instances", "[]")
                 .answers("DELETE " + MEMBER, "{}");
     }
 
@@ -126,6 +129,36 @@ class CephMemberPlansTest {
         assertThat(writes().getFirst())
                 .startsWith("PUT " + MEMBER)
                 .doesNotContain("user.pileus.ceph");
+        assertThat(writes().getLast()).startsWith("DELETE " + MEMBER);
+    }
+
+    @Test
+    void purgesNothingIfAnInstanceArrivesDuringTheDrain() {
+        server.answers("GET /1.0/instances", LAUNCHED).answers("GET /1.0/instances", "[]");
+
+        assertThat(run(removal())).contains("late would stay on m2", "may be partly out of Ceph");
+        assertThat(ceph.changes).endsWith("drain m2");
+        assertThat(writes()).isEmpty();
+
+        assertThat(run(removal())).startsWith("m2 has left the cluster");
+    }
+
+    @Test
+    void keepsTheFilesOfCephIfAnInstanceArrivesDuringThePurge() {
+        server.answers("GET /1.0/instances", "[]").answers("GET /1.0/instances", LAUNCHED);
+
+        assertThat(run(removal())).contains("late would stay on m2");
+        assertThat(ceph.changes).endsWith("purge m2");
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void removesALostMemberWithItsInstances() {
+        scene.running("m2", "late").silent("m2");
+        server.answers("GET /1.0/instances", LAUNCHED);
+
+        run(removal());
+
         assertThat(writes().getLast()).startsWith("DELETE " + MEMBER);
     }
 

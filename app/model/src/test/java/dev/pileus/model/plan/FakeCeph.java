@@ -114,7 +114,8 @@ public final class FakeCeph implements CephServices, CloudHost, CephAdmin, CephS
     @Override
     public int drain(String member) {
         changes.add("drain " + member);
-        return --placementGroups;
+        placementGroups = Math.max(0, placementGroups - 1);
+        return placementGroups;
     }
 
     @Override

@@ -47,15 +47,16 @@ final class RemovalCommand implements Runnable {
                 throw new CommandException(name + " cannot leave Ceph. Nothing was changed");
             }
             showPlan(check, departure, report);
+            Runnable recheck = () -> MemberDeparture.read(server, name).require(force);
             if (!quiet) {
                 if (!console.dialogue().confirm("Do you want to proceed?")) {
                     throw new CommandException("Nothing was changed");
                 }
                 // Checks again, since an instance may have been placed on the member during the
                 // confirmation prompt.
-                MemberDeparture.read(server, name).require(force);
+                recheck.run();
             }
-            ceph.run(new Lines(report));
+            ceph.run(new StepProgress(report, recheck));
             report.line("Removing " + name + " from the cluster");
             server.members().remove(name, force);
             report.line(name + " has left the cluster.");
@@ -80,17 +81,22 @@ final class RemovalCommand implements Runnable {
     }
 
     /// Prints each step of removing a member from Ceph, and the number of placement groups left to
-    /// move whenever it changes.
-    private static final class Lines implements CephRemoval.Progress {
+    /// move whenever it changes. Checks the member again before each step that cannot be undone.
+    static final class StepProgress implements CephRemoval.Progress {
         private final Report report;
+        private final Runnable recheck;
         private int shown = -1;
 
-        Lines(Report report) {
+        StepProgress(Report report, Runnable recheck) {
             this.report = report;
+            this.recheck = recheck;
         }
 
         @Override
         public void started(CephRemoval.Step step) {
+            if (step.requiresEmptyMember()) {
+                recheck.run();
+            }
             report.line(
                     switch (step) {
                         case HAND_OVER -> "Making sure that other members have the monitors";

@@ -9,6 +9,7 @@ import dev.pileus.cli.AdminTool;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.cloud.plan.FakeLan;
+import dev.pileus.cloud.removal.CephRemoval.Step;
 import dev.pileus.cloud.session.Passphrase;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -109,6 +110,21 @@ class CloudCommandTest {
                             new MemberDeparture("b", members, held).require(true);
                         })
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void removalChecksTheMemberAgainBeforeItDeletesAnything() {
+        var departure = new MemberDeparture("a", members, List.of("instance late"));
+        var progress =
+                new RemovalCommand.StepProgress(terminal.report(), () -> departure.require(false));
+
+        progress.started(Step.DRAIN);
+
+        for (var step : List.of(Step.PURGE, Step.CLEAN_UP)) {
+            assertThatThrownBy(() -> progress.started(step))
+                    .hasMessageContaining("still has: instance late");
+        }
+        assertThat(terminal.output()).doesNotContain("Deleting");
     }
 
     private static ClusterMember member(String name, String status) {

@@ -43,11 +43,19 @@ public final class CephRemoval {
         /// Deletes the member's daemons from Ceph's maps.
         PURGE,
         /// Deletes Ceph's files on the member, and clears the Ceph marker in its config.
-        CLEAN_UP
+        CLEAN_UP;
+
+        /// Returns whether the caller must check just before this step that the member has no
+        /// instances, unless it is lost. The step cannot be undone, and the cluster may have placed
+        /// an instance on the member during the drain.
+        public boolean requiresEmptyMember() {
+            return this == PURGE || this == CLEAN_UP;
+        }
     }
 
     /// Receives the progress of a removal, on the thread that runs it.
     public interface Progress {
+        /// Reports a step before it changes anything. An exception ends the removal there.
         default void started(Step step) {
             // Ignores the start of a step by default.
         }
