@@ -37,11 +37,20 @@ public record CephStatus(
     ///
     /// @param names of all members of the cluster
     public Optional<Notice> obstacleToNaming(String name, List<String> names) {
+        return strayHost(names)
+                .filter(_ -> !hasDaemons(name))
+                .map(other -> Notice.error("removal.renamed", name, other));
+    }
+
+    /// Returns a host that has a monitor or an OSD but is no member of the cluster, as after a
+    /// rename or a forced removal by Incus or LXD.
+    ///
+    /// @param names of all members of the cluster
+    public Optional<String> strayHost(List<String> names) {
         return members.stream()
                 .map(Member::name)
-                .filter(other -> !hasDaemons(name) && hasDaemons(other) && !names.contains(other))
-                .findFirst()
-                .map(other -> Notice.error("removal.renamed", name, other));
+                .filter(host -> hasDaemons(host) && !names.contains(host))
+                .findFirst();
     }
 
     /// One of Ceph's health checks.

@@ -137,9 +137,11 @@ public final class CephRemoval {
 
     private RemovalCheck check(CephAdmin ceph) {
         var status = ceph.status();
-        var renamed = status.obstacleToNaming(name(), names(members));
-        if (renamed.isPresent()) {
-            return RemovalCheck.refused(renamed.get());
+        // Refuses for any stray host, since after the purge the leaving member could not be told
+        // from a renamed one, and the removal could not finish.
+        var stray = status.strayHost(names(members));
+        if (stray.isPresent()) {
+            return RemovalCheck.refused(Notice.error("removal.stray", stray.get()));
         }
         var own = status.member(name());
         int osds = own.map(CephStatus.Member::osds).orElse(0);

@@ -174,6 +174,29 @@ class CephRemovalTest {
     }
 
     @Test
+    void refusesBeforeAnyChangeWhileCephListsAFormerMember() {
+        ceph.osds.add("m7");
+
+        assertThatThrownBy(() -> removal("m1").run(progress))
+                .hasMessageContainingAll("m7", "ceph osd purge");
+        assertThat(ceph.changes).isEmpty();
+
+        ceph.osds.remove("m7");
+        removal("m1").run(progress);
+
+        assertThat(unmarked).containsExactly("m1");
+    }
+
+    @Test
+    void tellsAPurgedMemberHowToPurgeAFormerMember() {
+        ceph.osds.remove("m4");
+        ceph.osds.add("m7");
+
+        assertThatThrownBy(() -> removal("m4").run(progress))
+                .hasMessageContainingAll("m7", "old name", "ceph osd purge");
+    }
+
+    @Test
     void refusesLastMemberWithCeph() {
         unmarked.addAll(List.of("m2", "m3", "m4"));
 
