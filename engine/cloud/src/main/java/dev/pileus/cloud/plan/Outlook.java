@@ -8,7 +8,9 @@ import dev.pileus.cloud.Notice;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Predicts which failures a planned cluster will survive, and lists the warnings about its plan.
 final class Outlook {
@@ -25,14 +27,17 @@ final class Outlook {
             return List.of();
         }
         var verdicts = new ArrayList<>(List.of(database()));
+        var health = cephHealthWarning();
+        health.ifPresent(verdicts::add);
         var failing = failingCephMembers();
         if (!failing.isEmpty()) {
             verdicts.add(Notice.warning("plan.verdict.cephDegraded", NameList.some(failing)));
         } else if (spec.ceph().isPresent() && osdMembers() > 0) {
-            verdicts.add(
-                    osdMembers() >= CephAdmin.REDUNDANCY
-                            ? Notice.info("plan.verdict.ceph", CephAdmin.REDUNDANCY)
-                            : Notice.warning("plan.verdict.cephFragile", osdMembers()));
+            if (osdMembers() < CephAdmin.REDUNDANCY) {
+                verdicts.add(Notice.warning("plan.verdict.cephFragile", osdMembers()));
+            } else if (health.isEmpty()) {
+                verdicts.add(Notice.info("plan.verdict.ceph", CephAdmin.REDUNDANCY));
+            }
         }
         return verdicts;
     }
@@ -77,6 +82,21 @@ final class Outlook {
         return Notice.info(
                 survey.existing().isPresent() ? "plan.verdict.grows" : "plan.verdict.database",
                 names.size());
+    }
+
+    /// Returns a warning that quotes the existing Ceph's health checks; empty if it is healthy.
+    private Optional<Notice> cephHealthWarning() {
+        return survey.target()
+                .flatMap(Survey.Target::ceph)
+                .map(Survey.ManagedCeph::status)
+                .filter(status -> !status.health().equals("HEALTH_OK"))
+                .map(status ->
+                        Notice.warning(
+                                "plan.verdict.cephUnhealthy",
+                                status.health(),
+                                status.checks().stream()
+                                        .map(CephStatus.Check::summary)
+                                        .collect(Collectors.joining("; "))));
     }
 
     /// Returns the existing members whose Ceph monitor or OSDs are down. Adding a server does not

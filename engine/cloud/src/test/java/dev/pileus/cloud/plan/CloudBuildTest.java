@@ -4,6 +4,7 @@ import static dev.pileus.cloud.HostReport.Disk.State.FREE;
 import static dev.pileus.cloud.HostReport.Disk.State.HOLDS_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.ServiceAddress;
@@ -177,6 +178,20 @@ class CloudBuildTest {
         assertThat(plan(lan.surveyToAdd(d)).verdicts())
                 .extracting(Notice::key)
                 .containsExactly("plan.verdict.grows", "plan.verdict.cephDegraded");
+    }
+
+    @Test
+    void quotesAnUnhealthyCephWhoseDaemonsAreAllUp() {
+        build(lan.survey());
+        lan.cephChecks.add(new CephStatus.Check("PG_DEGRADED", false, "Degraded data redundancy"));
+
+        var verdicts = plan(lan.surveyToAdd(withDisks("d"))).verdicts();
+
+        assertThat(verdicts)
+                .extracting(Notice::key)
+                .containsExactly("plan.verdict.grows", "plan.verdict.cephUnhealthy");
+        assertThat(verdicts.getLast().level()).isEqualTo(Notice.Level.WARNING);
+        assertThat(verdicts.getLast().text()).contains("HEALTH_WARN: Degraded data redundancy");
     }
 
     private FakeHost withDisks(String name) {

@@ -267,7 +267,8 @@ public final class FakeHost implements CloudHost, HostSetup {
                                                 1,
                                                 1,
                                                 false));
-                return new CephStatus("HEALTH_OK", List.of(), members.toList(), 3, 0, 0);
+                var health = lan.cephChecks.isEmpty() ? "HEALTH_OK" : "HEALTH_WARN";
+                return new CephStatus(health, lan.cephChecks, members.toList(), 3, 0, 0);
             }
             case "invite" -> {
                 lan.tokens.add((String) arguments[0]);

@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Network;
 import dev.pileus.api.Product;
 import dev.pileus.api.StoragePool;
+import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.ClusterFacts;
 import dev.pileus.cloud.DaemonSetup;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ public final class FakeLan {
     public final Map<String, DaemonSetup.Definition> pools = new ConcurrentSkipListMap<>();
     public final Map<String, DaemonSetup.Definition> networks = new ConcurrentSkipListMap<>();
     public final Set<String> outOfQuorum = ConcurrentHashMap.newKeySet();
+    public final List<CephStatus.Check> cephChecks = new CopyOnWriteArrayList<>();
     public final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
     public FakeHost add(String name) {
