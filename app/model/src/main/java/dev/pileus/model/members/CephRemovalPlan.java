@@ -105,7 +105,9 @@ public sealed interface CephRemovalPlan {
                     part == CephRemoval.Step.HAND_OVER ? String.join(", ", check.successors()) : "",
                     messages.text(step.effect()),
                     "",
-                    Tone.OK);
+                    part == CephRemoval.Step.HAND_OVER && check.losesMonitor()
+                            ? Tone.CAUTION
+                            : Tone.OK);
         }
     }
 

@@ -121,6 +121,24 @@ class CephMemberPlansTest {
     }
 
     @Test
+    void warnsOfAMonitorWithoutSuccessor() {
+        ceph.names.remove("m4");
+        scene.member("m4", "config", Map.of());
+        var members = scene.image().members().stream().map(MemberImage::member).toList();
+        server.answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members));
+        // Consumes the earlier answer, in which m4 takes part in Ceph.
+        assertThat(client.members().list()).hasSize(4);
+
+        var plan = removal();
+
+        assertThat(texts(plan.cautions())).contains("only 2 monitors");
+        assertThat(plan.rows(ENGLISH))
+                .filteredOn(row -> row.meanwhile().equals("no successor"))
+                .extracting(PlanSheet.Row::tone)
+                .containsExactly(Tone.CAUTION);
+    }
+
+    @Test
     void takesTheMemberOutOfCephBeforeItLeaves() {
         assertThat(run(removal())).startsWith("m2 has left the cluster");
 

@@ -151,6 +151,7 @@ public final class CephRemoval {
             notices.addAll(ceph.checkRemoval(name()));
         }
         if (hasMonitor(status, leaving)) {
+            checkMonitorCount(status).ifPresent(notices::add);
             steps.add(Step.HAND_OVER);
         }
         if (osds > 0) {
@@ -158,6 +159,21 @@ public final class CephRemoval {
         }
         steps.addAll(List.of(Step.PURGE, Step.CLEAN_UP));
         return new RemovalCheck(notices, steps, names(successors(status)), osds);
+    }
+
+    /// Returns a notice if the leaving member's monitor is not replaced: an error if a member that
+    /// is not online could take it, else a warning.
+    private Optional<Notice> checkMonitorCount(CephStatus status) {
+        var spares = others().stream().filter(one -> !hasMonitor(status, one)).toList();
+        int holders = others().size() - spares.size();
+        if (holders >= CephAdmin.REDUNDANCY || !successors(status).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                spares.isEmpty()
+                        ? Notice.warning("removal.monitors.fewer", name(), holders)
+                        : Notice.error(
+                                "removal.monitors.spare", name(), spares.getFirst().serverName()));
     }
 
     /// Checks that the member can be removed, then runs all steps. Does nothing for a member whose

@@ -31,4 +31,9 @@ public record RemovalCheck(
     public boolean isRefused() {
         return Notice.anyError(notices);
     }
+
+    /// Returns whether Ceph would be left with fewer monitors, since no member takes over.
+    public boolean losesMonitor() {
+        return notices.stream().anyMatch(notice -> notice.key().startsWith("removal.monitors."));
+    }
 }

@@ -22,6 +22,7 @@ class CephRemovalTest {
     private final FakeCeph ceph = new FakeCeph();
     private final List<String> names = new ArrayList<>(List.of("m1", "m2", "m3", "m4"));
     private final Set<String> unmarked = new TreeSet<>();
+    private final Set<String> evacuated = new TreeSet<>();
     private final Watcher progress = new Watcher();
 
     private static final class Watcher implements CephRemoval.Progress {
@@ -52,11 +53,12 @@ class CephRemovalTest {
 
     private ClusterMember member(String name) {
         var service = new ServiceAddress("192.0.2." + name.substring(1), 9445, "a".repeat(64));
+        var status = evacuated.contains(name) ? "Evacuated" : "Online";
         return new ClusterMember(
                 name,
                 "",
                 false,
-                ceph.silent.contains(name) ? "Offline" : "Online",
+                ceph.silent.contains(name) ? "Offline" : status,
                 "",
                 "",
                 List.of(),
@@ -107,6 +109,35 @@ class CephRemovalTest {
     void handsNothingOverForMemberWithoutMonitor() {
         assertThat(removal("m4").check().steps())
                 .containsExactly(Step.DRAIN, Step.PURGE, Step.CLEAN_UP);
+    }
+
+    @Test
+    void refusesToLoseAMonitorWhileTheSpareMemberIsNotOnline() {
+        evacuated.add("m4");
+
+        assertThatThrownBy(() -> removal("m1").run(progress))
+                .hasMessageContaining("Bring m4 back first");
+        assertThat(ceph.changes).isEmpty();
+    }
+
+    @Test
+    void needsNoOnlineSpareOnceTheMonitorIsHandedOver() {
+        names.add("m5");
+        evacuated.add("m5");
+        assertThat(removal("m1").check().notices()).isEmpty();
+
+        removal("m1").run(Step.HAND_OVER, progress);
+
+        assertThat(removal("m1").check().notices()).isEmpty();
+    }
+
+    @Test
+    void warnsOfFewerMonitorsIfThereIsNoSpareMember() {
+        names.remove("m4");
+        ceph.osds.remove("m4");
+
+        assertThat(removal("m1").check().notices())
+                .containsExactly(Notice.warning("removal.monitors.fewer", "m1", 2));
     }
 
     @Test
