@@ -376,10 +376,17 @@ public final class ImageCopies {
     /// Returns the IDs of the members that hold each image, by fingerprint.
     static Map<String, Set<Long>> holders(Reader reader) {
         var holders = new HashMap<String, Set<Long>>();
-        ImagesRepository.all(reader)
-                .forEach(image ->
-                        holders.computeIfAbsent(image.fingerprint(), key -> new HashSet<>())
-                                .addAll(image.members()));
+        // Uses a single select, since an import may replace an image's row between two.
+        reader.select(
+                        """
+                        SELECT i.fingerprint, n.node_id FROM images i
+                        LEFT JOIN images_nodes n ON n.image_id = i.id\
+                        """)
+                .forEach(row -> {
+                    var members =
+                            holders.computeIfAbsent(row.text("fingerprint"), _ -> new HashSet<>());
+                    row.optionalNumber("node_id").ifPresent(members::add);
+                });
         return holders;
     }
 }

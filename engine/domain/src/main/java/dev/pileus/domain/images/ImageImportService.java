@@ -231,12 +231,9 @@ public final class ImageImportService {
         ProjectRoom.demand(reader, project);
         var owner = Projects.owner(reader, project, Feature.IMAGES);
         DiskLimits.of(reader, owner).checkImage(image.size());
-        var same =
+        var present =
                 ImagesRepository.all(reader).stream()
                         .filter(other -> other.fingerprint().equals(image.fingerprint()))
-                        .toList();
-        var present =
-                same.stream()
                         .filter(other -> other.image().project().equals(owner.name()))
                         .findFirst();
         if (present.filter(other -> image.cached() || !isSpare(other.image())).isPresent()) {
@@ -245,16 +242,12 @@ public final class ImageImportService {
         var profiles = Projects.owner(reader, project, Feature.PROFILES).id();
         ImagesService.demandProfiles(reader, profiles, image.profiles());
         var batch = Batch.builder().add(MembersReader.staying(reader, here.id()));
-        present.ifPresent(spare -> batch.add(ImagesRepository.delete(spare)));
+        present.ifPresent(spare -> batch.add(ImagesRepository.setAside(spare)));
         batch.add(ImagesRepository.insert(owner.id(), image, profiles, here.id()));
+        batch.add(ImagesRepository.inheritHolders(owner.id(), image.fingerprint()));
+        present.ifPresent(spare -> batch.add(ImagesRepository.delete(spare)));
         origin.ifPresent(
                 source -> batch.add(ImageOrigins.follow(owner.id(), image.fingerprint(), source)));
-        // Records the members that hold the same image in other projects as holders too, since they
-        // share its files.
-        same.stream()
-                .flatMap(other -> other.members().stream())
-                .forEach(
-                        member -> batch.add(ImagesRepository.arrived(image.fingerprint(), member)));
         for (var alias : image.aliases()) {
             ImageAliasesService.checkName(alias.name());
             ImageAliasesService.demandFree(reader, owner.name(), alias.name());

@@ -28,6 +28,9 @@ final class ImagesRepository {
             ORDER BY o.name, i.id\
             """;
 
+    /// The fingerprint prefix of an image that is being replaced; never visible outside a batch.
+    private static final String SET_ASIDE = "replaced-";
+
     private ImagesRepository() {}
 
     /// Returns the images of all projects, sorted by project and then by insertion order.
@@ -231,6 +234,38 @@ final class ImagesRepository {
                         "DELETE FROM images WHERE id = ? AND revision = ?",
                         image.id(),
                         image.revision())
+                .build();
+    }
+
+    /// Frees an image's fingerprint for its replacement, while [#inheritHolders] can still read its
+    /// holders. The same batch must delete the image, and fails if the image has an alias.
+    static Batch setAside(StoredImage image) {
+        return Batch.builder()
+                .one(
+                        """
+                        UPDATE images SET fingerprint = ? WHERE id = ?
+                        AND id NOT IN (SELECT image_id FROM images_aliases)\
+                        """,
+                        SET_ASIDE + image.fingerprint(),
+                        image.id())
+                .build();
+    }
+
+    /// Gives a new image the holders of the other images with its fingerprint, which share its
+    /// files: those of other projects, and one that is set aside.
+    static Batch inheritHolders(long project, String fingerprint) {
+        return Batch.builder()
+                .run(
+                        """
+                        INSERT OR IGNORE INTO images_nodes (image_id, node_id)
+                        SELECT i.id, n.node_id FROM images i
+                        JOIN images other ON other.fingerprint IN (i.fingerprint, ?)
+                        JOIN images_nodes n ON n.image_id = other.id
+                        WHERE i.project_id = ? AND i.fingerprint = ? ORDER BY n.node_id\
+                        """,
+                        SET_ASIDE + fingerprint,
+                        project,
+                        fingerprint)
                 .build();
     }
 

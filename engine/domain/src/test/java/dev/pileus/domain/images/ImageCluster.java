@@ -38,7 +38,7 @@ final class ImageCluster implements AutoCloseable {
         final ImageImportService intake;
         final OperationsService operations;
 
-        private One(ThisMember here) {
+        private One(ThisMember here, Database database) {
             files = new FolderOfImages(folder.resolve("images-" + here.name()));
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
@@ -73,12 +73,19 @@ final class ImageCluster implements AutoCloseable {
         database = TestDatabase.cluster(folder, names);
         peers = new LocalPeers(database, offline);
         for (var i = 0; i < names.length; i++) {
-            members.put(names[i], new One(TestDatabase.member(i + 1, names[i])));
+            members.put(names[i], new One(TestDatabase.member(i + 1, names[i]), database));
         }
     }
 
     One one(String name) {
         return Objects.requireNonNull(members.get(name));
+    }
+
+    /// Replaces a member's services with ones that use another view of the database.
+    One restart(long id, String name, Database view) {
+        one(name).operations.close();
+        members.put(name, new One(TestDatabase.member(id, name), view));
+        return one(name);
     }
 
     /// Somebody new.
@@ -93,7 +100,7 @@ final class ImageCluster implements AutoCloseable {
                                         "127.0.0.1:" + (9000 + id))
                                 .build(),
                         name));
-        members.put(name, new One(TestDatabase.member(id, name)));
+        members.put(name, new One(TestDatabase.member(id, name), database));
     }
 
     void configure(String key, String value) {
