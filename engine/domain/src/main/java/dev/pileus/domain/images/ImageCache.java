@@ -136,15 +136,15 @@ public final class ImageCache {
     /// Deletes the cached images that were unused for `images.remote_cache_expiry` days; 0 keeps
     /// them forever. Called on the leader.
     public void deleteUnused() {
-        images.listAll().stream()
-                .filter(Image::cached)
-                .filter(this::isExpired)
-                .forEach(image -> images.delete(image.project(), image.fingerprint()));
+        images.listAll().stream().filter(Image::cached).forEach(this::deleteIfExpired);
     }
 
-    private boolean isExpired(Image image) {
+    private void deleteIfExpired(Image image) {
         var expiry = ImageSettings.of(database, settings, image.project()).cacheExpiry();
-        return expiry.isPositive()
-                && StoredImage.idleSince(image).isBefore(time.instant().minus(expiry));
+        if (expiry.isPositive()) {
+            var oldest = time.instant().minus(expiry);
+            images.deleteUnused(
+                    image, now -> now.cached() && StoredImage.idleSince(now).isBefore(oldest));
+        }
     }
 }

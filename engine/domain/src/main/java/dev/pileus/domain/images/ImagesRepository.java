@@ -237,6 +237,17 @@ final class ImagesRepository {
                 .build();
     }
 
+    /// Deletes an image. The batch fails if the image was changed or used after it was read.
+    static Batch deleteUnused(StoredImage image) {
+        return Batch.builder()
+                .one(
+                        "DELETE FROM images WHERE id = ? AND revision = ? AND last_use_date IS ?",
+                        image.id(),
+                        image.revision(),
+                        text(image.image().lastUsedAt()))
+                .build();
+    }
+
     /// Frees an image's fingerprint for its replacement, while [#inheritHolders] can still read its
     /// holders. The same batch must delete the image, and fails if the image has an alias.
     static Batch setAside(StoredImage image) {

@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// Manages images (contract 17). Methods take the request's project and resolve the project that
@@ -194,8 +195,7 @@ public final class ImagesService {
                                                     alias, next, alias.alias().description())));
                     return new Decision<>(batch.add(ImagesRepository.delete(image)).build(), image);
                 });
-        copies.forgetEverywhere(gone);
-        events.publish(event("image-deleted", gone.image()));
+        finishDeletion(gone);
     }
 
     /// Merges the old image's settings with the new image's properties and expiry, which take
@@ -230,10 +230,41 @@ public final class ImagesService {
                         ImageSelection.find(ImageSelection.in(reader, project), prefix)
                                 .orElseThrow(() -> new ApiException(404, "Image not found"))
                                 .image());
+        return startDeletion(image, () -> delete(project, image));
+    }
+
+    /// Starts an operation that deletes an image if it has expired. The operation keeps an image
+    /// that has been used or imported meanwhile.
+    void deleteUnused(Image image, Predicate<Image> expired) {
+        if (expired.test(image)) {
+            startDeletion(image, () -> deleteIfStill(image, expired));
+        }
+    }
+
+    private Operation startDeletion(Image image, Runnable deletion) {
         return operations.start(
-                BackgroundTask.of("Deleting image", progress -> delete(project, image))
+                BackgroundTask.of("Deleting image", progress -> deletion.run())
                         .in(image.project())
                         .about("images", url(image)));
+    }
+
+    private void deleteIfStill(Image wanted, Predicate<Image> expired) {
+        var gone =
+                database.decide(reader -> {
+                    var image =
+                            ImageSelection.find(
+                                            ImageSelection.in(reader, wanted.project()),
+                                            wanted.fingerprint())
+                                    .filter(now -> expired.test(now.image()));
+                    return new Decision<>(
+                            image.map(ImagesRepository::deleteUnused).orElse(Batch.empty()), image);
+                });
+        gone.ifPresent(this::finishDeletion);
+    }
+
+    private void finishDeletion(StoredImage gone) {
+        copies.forgetEverywhere(gone);
+        events.publish(event("image-deleted", gone.image()));
     }
 
     /// Deletes an image and its files on all members synchronously.
@@ -243,8 +274,7 @@ public final class ImagesService {
                     var image = ImageSelection.known(reader, project, wanted.fingerprint());
                     return new Decision<>(ImagesRepository.delete(image), image);
                 });
-        copies.forgetEverywhere(gone);
-        events.publish(event("image-deleted", gone.image()));
+        finishDeletion(gone);
     }
 
     /// Throws 404 unless all the named profiles exist.

@@ -7,7 +7,10 @@ import dev.pileus.database.Database;
 import dev.pileus.database.WriteOutcome;
 import dev.pileus.domain.OtherDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
+import dev.pileus.domain.config.ConfigValues;
+import dev.pileus.domain.members.Architecture;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +78,44 @@ class ImageRacesTest {
         assertThat(m1.importImage("hello", ImageRequest.plain()).err()).contains("already exists");
 
         assertThat(m1.images.resolve("default", "mine").fingerprint()).isEqualTo(FINGERPRINT);
+    }
+
+    @Test
+    void doesNotExpireAnImageThatIsUsedJustBeforeTheDeletion() {
+        expireDespite(
+                () -> cluster.database.change(_ -> cluster.one("m2").images.use(FINGERPRINT)));
+
+        assertThat(cluster.noted(FINGERPRINT)).containsExactly("m1", "m2");
+    }
+
+    @Test
+    void doesNotExpireAnImageThatIsImportedJustBeforeTheDeletion() {
+        expireDespite(() -> importOn(cluster.one("m2")));
+
+        assertThat(cluster.noted(FINGERPRINT)).containsExactly("m1", "m2");
+    }
+
+    private void expireDespite(Runnable change) {
+        cluster.clock.turn(Duration.ofDays(11));
+        var m1 = cluster.restart(1, "m1", before("DELETE FROM images ", change));
+        var settings = new ConfigValues(cluster.database);
+        var remote =
+                new RemoteImages(
+                        (_, _) -> {
+                            throw new IllegalStateException("No image server");
+                        },
+                        cluster.database,
+                        m1.images,
+                        m1.intake,
+                        settings,
+                        Architecture.X86_64);
+
+        new ImageCache(cluster.database, remote, m1.images, settings, cluster.clock).deleteUnused();
+
+        assertThat(m1.operations.list("default"))
+                .filteredOn(operation -> operation.description().equals("Deleting image"))
+                .singleElement()
+                .satisfies(operation -> assertThat(m1.end(operation).err()).isEmpty());
     }
 
     /// Returns a database that makes a change just before the first write of a statement.
