@@ -75,9 +75,11 @@ public final class StaleMountCleanup {
                 return;
             }
             cancelTakeovers();
+            // Reads the mounts first: a takeover that is assigned between the two reads would
+            // otherwise show its mount without itself, and the mount would be released too early.
+            var mounts = database.readLatest(reader -> StaleMount.on(reader, here.id()));
             var fencing =
                     database.readLatest(this::takeovers).stream().map(Takeover::instance).toList();
-            var mounts = database.readLatest(reader -> StaleMount.on(reader, here.id()));
             // Releases root disks first: their containers keep the custom volumes busy.
             for (var mount :
                     mounts.stream()

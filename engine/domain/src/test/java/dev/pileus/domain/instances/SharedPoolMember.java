@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.MemberState.MemberStateChange;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.database.Database;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.config.ConfigValues;
@@ -65,6 +66,8 @@ public final class SharedPoolMember {
     public final InstanceSupervisor supervisor;
 
     private final TestServer server;
+    private final Peers peers;
+    private final WarningsService warnings;
     private final VolumeCreation creation;
     private final HealingService healing;
     private final OfflineMoveService offlineMoves;
@@ -79,11 +82,12 @@ public final class SharedPoolMember {
             Clock clock) {
         this.server = server;
         this.pools = pools;
+        this.warnings = warnings;
         var database = server.database;
         var here = server.here;
         var events = server.events;
         var operations = server.operations;
-        var peers = all.seenBy(here);
+        peers = all.seenBy(here);
         var settings = new ConfigValues(database);
         var placement =
                 new PlacementService(
@@ -132,17 +136,8 @@ public final class SharedPoolMember {
                         peers,
                         custody,
                         new SharedOrphans(database, pools, clock));
-        takeovers =
-                new TakeoverService(
-                        database,
-                        here,
-                        server.work,
-                        server.runner,
-                        server.volumes,
-                        custody,
-                        warnings,
-                        events);
-        cleanup = new StaleMountCleanup(database, here, server.work, server.runner, pools, peers);
+        takeovers = takeovers(database);
+        cleanup = cleanup(database);
         healing =
                 new HealingService(
                         database,
@@ -158,13 +153,31 @@ public final class SharedPoolMember {
         staleCopies =
                 new StaleCopies(
                         database, here, server.work, server.volumes, server.containers, peers);
-        evacuations = evacuations(placement, peers, all.handlers(here.name()));
+        evacuations = evacuations(placement, all.handlers(here.name()));
+    }
+
+    /// Returns this member's takeover service on another view of the database.
+    public TakeoverService takeovers(Database database) {
+        return new TakeoverService(
+                database,
+                server.here,
+                server.work,
+                server.runner,
+                server.volumes,
+                custody,
+                warnings,
+                server.events);
+    }
+
+    /// Returns this member's cleanup on another view of the database.
+    public StaleMountCleanup cleanup(Database database) {
+        return new StaleMountCleanup(
+                database, server.here, server.work, server.runner, pools, peers);
     }
 
     // a migration that tried to copy files would fail on the missing transfer
     @SuppressWarnings("NullAway")
-    private EvacuationService evacuations(
-            PlacementService placement, Peers peers, MessageHandlers handlers) {
+    private EvacuationService evacuations(PlacementService placement, MessageHandlers handlers) {
         var database = server.database;
         var here = server.here;
         var migration =
