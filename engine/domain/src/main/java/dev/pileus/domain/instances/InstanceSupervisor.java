@@ -142,7 +142,9 @@ public final class InstanceSupervisor {
         // Clears the outdated mark before reading the instance, so that a later profile change sets
         // it again.
         outdated.remove(held.row());
-        var instance = database.read(reader -> InstancesRepository.find(reader, held.row()));
+        var instance =
+                database.read(reader -> InstancesRepository.find(reader, held.row()))
+                        .filter(now -> now.member() == here.id());
         try {
             instance.ifPresent(now -> power.follow(held, now));
         } catch (ApiException e) {

@@ -248,6 +248,24 @@ class InstanceSupervisorTest {
     }
 
     @Test
+    void appliesNoProfileChangeToAnInstanceThatHasMovedMeanwhile() throws InterruptedException {
+        var moving = server.create("c1", Map.of());
+        assertThat(server.change(moving, "start", false)).isEmpty();
+        server.work.<RuntimeException>alone(
+                moving.id(), _ -> inAnotherThread(server.keeper::follow));
+        server.database.change(_ ->
+                Batch.builder()
+                        .one(
+                                "INSERT INTO nodes (id, name, address) VALUES (2, 'm2', '127.0.0.1:9002')")
+                        .one("UPDATE instances SET node_id = 2")
+                        .build());
+
+        server.keeper.reconcile();
+
+        assertThat(server.containers.limited).isEmpty();
+    }
+
+    @Test
     void nobodyHoldsAnInstanceForDaysByAskingItToEnd() {
         var instance = server.create("c1", Map.of());
         assertThat(server.change(instance, "start", false)).isEmpty();
