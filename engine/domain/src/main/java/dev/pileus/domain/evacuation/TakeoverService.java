@@ -131,10 +131,13 @@ public final class TakeoverService {
 
     private void fence(Takeover takeover, StoredInstance instance) {
         try {
+            demandCurrent(takeover);
             takeover.rootMount(instance).fence(database, volumes.of(instance));
             if (InstanceRunner.wasUp(instance)) {
-                database.read(reader -> Volumes.sharedOf(reader, instance))
-                        .forEach(volume -> custody.revoke(volume, takeover.source()));
+                for (var volume : database.read(reader -> Volumes.sharedOf(reader, instance))) {
+                    demandCurrent(takeover);
+                    custody.revoke(volume, takeover.source());
+                }
             }
         } catch (ApiException e) {
             throw new ApiException(
@@ -143,9 +146,21 @@ public final class TakeoverService {
         }
     }
 
+    /// Throws 409 if this member has lost the takeover. Must directly precede a fence, which on RBD
+    /// blocklists the image's current user, even if that is the instance's new member.
+    private void demandCurrent(Takeover takeover) {
+        if (!database.readLatest(takeover::isCurrent)) {
+            throw cancelled();
+        }
+    }
+
+    private static ApiException cancelled() {
+        return new ApiException(409, "The move was cancelled");
+    }
+
     private Batch commit(Reader reader, Takeover takeover, StoredInstance instance) {
         if (!takeover.isCurrent(reader)) {
-            throw new ApiException(409, "The move was cancelled");
+            throw cancelled();
         }
         var start = takeover.healing() && InstanceSupervisor.shallStart(instance);
         var keys = new HashMap<>(Map.of(Instance.LAST_POWER, start ? "RUNNING" : "STOPPED"));
@@ -173,15 +188,18 @@ public final class TakeoverService {
                         instance.member() == here.id()
                                 && InstanceRunner.wasUp(instance)
                                 && !power.power(instance).isUp())
-                .ifPresent(instance -> start(held, instance));
+                .ifPresent(instance -> start(held, takeover, instance));
         database.change(reader -> takeover.isCurrent(reader) ? takeover.delete() : Batch.empty());
     }
 
-    private void start(Held held, StoredInstance instance) {
+    private void start(Held held, Takeover takeover, StoredInstance instance) {
         try {
             // Fences the volume again: the offline member may have remounted it between the first
             // fence and the move.
             if (!volumes.of(instance).isMounted()) {
+                if (!database.readLatest(takeover::isCurrent)) {
+                    return;
+                }
                 volumes.of(instance).fence();
             }
             power.start(held, instance);
