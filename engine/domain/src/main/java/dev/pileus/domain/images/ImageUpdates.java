@@ -129,7 +129,7 @@ public final class ImageUpdates {
         }
         remote.remember(image.project(), source, offer.fingerprint());
         if (isNewer) {
-            images.replace(image, offer.fingerprint());
+            images.replace(followed.stored(), offer.fingerprint());
         }
         return isNewer;
     }

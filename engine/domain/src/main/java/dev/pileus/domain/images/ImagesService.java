@@ -170,11 +170,16 @@ public final class ImagesService {
     /// cached, its settings such as the public flag.
     ///
     /// @param newer the full fingerprint of the newer image
-    void replace(Image before, String newer) {
+    /// @throws ApiException 409 if an import has replaced the image meanwhile
+    void replace(StoredImage before, String newer) {
         var gone =
                 database.decide(reader -> {
-                    var project = before.project();
+                    var project = before.image().project();
                     var image = ImageSelection.known(reader, project, before.fingerprint());
+                    if (image.id() != before.id()) {
+                        throw new ApiException(
+                                409, "The image was imported again during its update");
+                    }
                     var next = ImageSelection.known(reader, project, newer);
                     var batch = Batch.builder();
                     if (next.image().cached()) {

@@ -45,6 +45,7 @@ class ImageCacheTest {
     private final AtomicInteger downloads = new AtomicInteger();
     private volatile String offered = "first";
     private volatile int status = 200;
+    private volatile Runnable whileDownloading = () -> {};
 
     @BeforeEach
     void start() {
@@ -189,6 +190,18 @@ class ImageCacheTest {
     }
 
     @Test
+    void keepsAnImageThatIsImportedDuringItsUpdate() throws InterruptedException {
+        launch("debian");
+        offered = "second";
+        whileDownloading = () -> server.importImage("first", ImageRequest.plain());
+
+        var refresh = server.end(restartedUpdates().refresh("default", FIRST));
+
+        assertThat(fingerprints()).contains(FIRST);
+        assertThat(refresh.err()).contains("imported again");
+    }
+
+    @Test
     void remembersTheLastCheckOverARestart() throws InterruptedException {
         launch("debian");
         cluster.clock.turn(Duration.ofHours(4));
@@ -301,6 +314,7 @@ class ImageCacheTest {
             @Override
             public ImageUpload fetch(ImageUpload upload, Progress progress) {
                 downloads.incrementAndGet();
+                whileDownloading.run();
                 return server.files.parcel(text);
             }
         };
