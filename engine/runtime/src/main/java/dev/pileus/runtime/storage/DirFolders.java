@@ -108,7 +108,8 @@ public final class DirFolders implements RootFolders {
         }
     }
 
-    /// Renames a directory within its file system, durably: the caller may delete its source next.
+    /// Renames a directory within its file system and syncs the new name to disk, since the
+    /// original of a copied volume may be deleted next.
     public void move(Path from, Path to) {
         try {
             var parent = to.toAbsolutePath().getParent();
@@ -247,16 +248,18 @@ public final class DirFolders implements RootFolders {
         return HostProgram.of("rm", "--recursive", "--force", "--", folder.toString()).run(TIMEOUT);
     }
 
-    /// Clears the immutable and append-only flags, which privileged containers can set and which
-    /// block even root. `find` also walks by descriptor, to any depth.
+    /// Clears the immutable and append-only flags in a directory tree, which privileged containers
+    /// can set and which block even root. Uses `find`, which walks by descriptor, so any depth
+    /// works and swapping a directory for a symbolic link is harmless.
     private static void makeDeletable(Path folder) throws InterruptedException {
         var find = List.of("find", folder.toString(), "-xdev", "(", "-type", "f", "-o", "-type");
         var change = List.of("d", ")", "-execdir", "chattr", "-f", "-ai", "--", "{}", "+");
         HostProgram.of(Stream.concat(find.stream(), change.stream()).toList()).run(TIMEOUT);
     }
 
-    /// Returns whether a directory was renamed for deletion. No volume matches: names with a
-    /// project prefix contain an underscore, and the others never begin with a dot.
+    /// Returns whether a directory was renamed for deletion: its name begins with `.deleted-` and
+    /// has no underscore. No volume has such a name, since a project prefix adds an underscore, and
+    /// names without one never begin with a dot.
     public static boolean isSetAside(Path folder) {
         var name = String.valueOf(folder.getFileName());
         return name.startsWith(DELETED) && !name.contains("_");
@@ -271,7 +274,8 @@ public final class DirFolders implements RootFolders {
         }
     }
 
-    /// Retries the deletion of the directories that were renamed for it but not removed.
+    /// Deletes the `.deleted-*` subdirectories that failed or interrupted deletions have left in a
+    /// directory.
     public static void finishDeletionsIn(@Nullable Path parent) {
         if (parent == null) {
             return;

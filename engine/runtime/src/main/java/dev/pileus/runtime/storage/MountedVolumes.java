@@ -109,7 +109,7 @@ public abstract class MountedVolumes implements VolumeDriver {
                 });
     }
 
-    /// Keeps a volume that [#open] has mounted temporarily from being unmounted when its last user
+    /// Makes a volume's temporary mount permanent, so that it stays when the last user of [#open]
     /// closes it. Called by [#mount], since an instance may start while its files are being sent.
     protected final void keepMounted(VolumeName volume) {
         PathLocks.run(path(volume), () -> BORROWED.remove(path(volume)));

@@ -98,7 +98,8 @@ public final class TarStreams {
         }
     }
 
-    /// Returns the total size of the accessible files in bytes.
+    /// Returns the total size in bytes of the regular files below a directory, skipping entries
+    /// that cannot be read.
     public long size(Path folder) {
         var sum = new AtomicLong();
         try {

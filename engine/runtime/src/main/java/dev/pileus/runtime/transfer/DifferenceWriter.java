@@ -27,7 +27,8 @@ final class DifferenceWriter {
         HOLE,
         CLOSE,
         SPECIAL,
-        /// Makes a name a hard link to the file at a path from the root.
+        /// Creates a hard link in the current directory: its name, and the path of the existing
+        /// file from the root of the transferred tree.
         LINK
     }
 

@@ -20,7 +20,8 @@ final class SortedListing {
 
     /// Creates a listing with a custom memory budget.
     ///
-    /// @param budget the number of file names that nested visits hold in memory together
+    /// @param budget the number of file names to hold in memory, shared by a directory and the
+    ///     subdirectories that are listed while it is visited
     SortedListing(int budget) {
         this.budget = budget;
     }

@@ -35,11 +35,13 @@ final class TreeComparison implements AutoCloseable {
     private final SortedListing listing = new SortedListing();
     private long lastSign = System.nanoTime();
 
-    /// Decides when an unchanged file version (device, inode and ctime) lets a pass skip reading
-    /// the file.
+    /// Decides when an unchanged file version (device, inode and ctime) lets a transfer pass skip
+    /// reading the file.
     ///
-    /// @param versions whether the versions in the receiver's index are those of this tree
-    /// @param quiet accepts the versions that the next pass may trust
+    /// @param versions whether the versions in the receiver's index were recorded from this same
+    ///     tree
+    /// @param quiet tests whether any later write to a file is sure to change its ctime; only then
+    ///     is its version recorded for the next pass
     record Trust(boolean versions, Predicate<Version> quiet) {
         static final Trust NONE = new Trust(false, _ -> false);
     }
@@ -72,7 +74,8 @@ final class TreeComparison implements AutoCloseable {
 
     /// Compares a directory recursively with the receiver's copy.
     ///
-    /// @param had the receiver's entry of this name and kind, whose content is next in its index
+    /// @param had the directory's entry in the receiver's index, whose reader must be positioned at
+    ///     the directory's children; null if the receiver lacks the directory
     private void directory(
             String name, PathHandle directory, EntryStatus status, @Nullable Entry had)
             throws IOException {
@@ -198,8 +201,9 @@ final class TreeComparison implements AutoCloseable {
         }
     }
 
-    /// Returns the receiver's index entry if it is of the given kind. Otherwise skips it and
-    /// returns null; the receiver replaces that file when it creates the new one.
+    /// Returns `had`, a file's entry in the receiver's index, if it has the same kind as the
+    /// sender's file. Otherwise skips the entry and returns null, so that the file is sent as new
+    /// and replaces the receiver's.
     private @Nullable Entry ofKind(@Nullable Entry had, Kind kind) throws IOException {
         if (had == null || had.kind() == kind) {
             return had;

@@ -83,7 +83,8 @@ public final class BtrfsDriver implements PoolDriver {
                         .matches("0\\s+0\\s+4294967295")) {
             return Optional.of("the daemon must run as root, and not in a container");
         }
-        // Also accepts the control device, which exists before the btrfs module is loaded.
+        // Checks that the kernel supports btrfs. `/dev/btrfs-control` suffices, since it exists
+        // before the module is loaded.
         if (!host.exists("sys/fs/btrfs") && !host.exists("dev/btrfs-control")) {
             return Optional.of("the kernel lacks btrfs; try modprobe btrfs");
         }

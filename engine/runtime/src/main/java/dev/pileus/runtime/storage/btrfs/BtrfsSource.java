@@ -32,8 +32,9 @@ sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, Subvolum
     static BtrfsSource wanted(Path stateDir, String pool, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
         if (UUID.matcher(source).matches() && config.containsKey(INITIAL_SOURCE)) {
-            // Uses the original device path: the config is that of a pool that was deleted on only
-            // some members and is being created again.
+            // Replaces the UUID in `source` with the original device path. A pool that was deleted
+            // on only some members is created again from its stored config, but the file system
+            // with that UUID may be erased.
             return wanted(
                     stateDir,
                     pool,

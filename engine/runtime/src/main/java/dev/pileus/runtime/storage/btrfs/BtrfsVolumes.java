@@ -128,7 +128,8 @@ final class BtrfsVolumes extends DirVolumes {
         syncName(path(to));
     }
 
-    /// Starts a commit, since syncing a subvolume's new name commits the whole transaction.
+    /// Starts a btrfs transaction commit in the background, so that a coming rename, whose sync
+    /// waits for the whole transaction, has less to write.
     @Override
     public void expectRename(VolumeName volume) {
         try (var root = BtrfsDirectory.at(pool)) {
@@ -150,8 +151,8 @@ final class BtrfsVolumes extends DirVolumes {
 
     @Override
     public void replace(VolumeName volume, VolumeName staged) {
-        // Copies the quota to the staged volume first, so that it survives if the call is
-        // interrupted and repeated.
+        // Copies the volume's quota to its replacement before deleting the volume, so that a retry
+        // of an interrupted replace() keeps the quota.
         var limit = limit(path(volume));
         if (limit > 0) {
             resize(staged, limit);

@@ -39,7 +39,8 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
                         .anyMatch(suffix -> Files.exists(folder.resolve(name + ".ko" + suffix)));
     }
 
-    /// Runs a short Ceph command, and returns its standard output.
+    /// Runs a program that needs only a few answers from Ceph, such as `mount`, and returns its
+    /// standard output.
     ///
     /// @throws ApiException 500 with its standard error if it fails, 503 if Ceph does not answer
     public String run(StorageTool tool, String... arguments) {

@@ -132,8 +132,9 @@ final class CephVolumes extends MountedVolumes {
     }
 
     /// Replaces a volume's files with those of `staged`. If that is an unmodified clone of one of
-    /// the volume's snapshots, rolls the RBD image back, which keeps their data shared; otherwise
-    /// copies the files. A smaller volume first gets the size of `staged`, so that they fit.
+    /// the volume's snapshots and not smaller than the volume, rolls the RBD image back, which
+    /// keeps their data shared; otherwise copies the files. A smaller volume first gets the size of
+    /// `staged`, so that they fit, and is shrunk again if possible.
     @Override
     public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
         if (images.info(names.image(staged)).isEmpty() && exists(staged)) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param filesystem the pool's default, which the volumes of images have
 record ImageNames(String filesystem) {
-    /// Starts the names of the short-lived clones through which snapshots are read.
+    /// The name prefix of the short-lived RBD clones through which snapshots are read.
     static final String VIEW = "pileus_view_";
 
     /// The name of the RBD snapshot of an unpacked instance image, from which instances are cloned.
@@ -30,7 +30,8 @@ record ImageNames(String filesystem) {
         return prefix(volume.kind()) + encode(volume.name()) + suffix(volume.kind());
     }
 
-    /// Returns the name of the volume that an image holds; empty if it is not of this kind.
+    /// Returns the name of the volume that an RBD image holds; empty unless the RBD image is named
+    /// for the given volume kind (container, custom or image).
     Optional<String> volume(VolumeName.Kind kind, String image) {
         return between(prefix(kind), image, suffix(kind));
     }
@@ -59,7 +60,7 @@ record ImageNames(String filesystem) {
     }
 
     /// Returns whether an RBD image holds no user data: it is a clone for reading a snapshot, a
-    /// cached instance image, or a temporary volume.
+    /// cached instance image, or a temporary volume named `.incoming.*` or `.snapshot.*`.
     static boolean isDisposable(String image) {
         return image.startsWith(VIEW)
                 || image.matches(

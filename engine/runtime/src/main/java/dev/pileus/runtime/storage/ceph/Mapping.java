@@ -166,8 +166,8 @@ final class Mapping {
         return true;
     }
 
-    /// Blocklists and aborts a Ceph client that has died or lost its lock, so that [#disconnect]
-    /// neither waits for it nor leaves its last writes in flight.
+    /// Aborts a Ceph client that has died or lost its lock, and blocklists it if it had taken the
+    /// lock, so that [#disconnect] neither waits for it nor leaves its last writes in flight.
     void abort() {
         StateFiles.read(state.resolve(LOCK))
                 .map(text -> ImageHolder.of(text.lines().toList().getLast()))

@@ -20,8 +20,9 @@ final class OsdPool {
     private static final Logger LOG = LoggerFactory.getLogger(OsdPool.class);
     private static final String CLAIM = "pileus_pool";
 
-    /// Matches the RADOS objects that a pool without images may still hold: the claim, the metadata
-    /// of `rbd`, and data of removed images that is still being trimmed.
+    /// Matches the RADOS objects that an OSD pool without RBD images may still hold: the lock
+    /// object that names the owning storage pool, the metadata of `rbd`, and data of removed images
+    /// that is still being trimmed.
     private static final Pattern BOOKKEEPING =
             Pattern.compile(
                     "\t("
@@ -60,8 +61,8 @@ final class OsdPool {
         if (client.createPool(name, keys.placementGroups())) {
             created.acquire(keys.id(), "created by the storage pool");
         }
-        // Lists the images before checking the claim: a member of this cluster claims before it
-        // creates any, so its images are never taken for foreign ones.
+        // Lists the images before checking the owner lock. Another member takes that lock before it
+        // creates an image, so this order never mistakes its images for another server's.
         var present = images.names();
         if (!isOwn(claim)) {
             takeOver(present);

@@ -30,8 +30,9 @@ public final class SharedKeys {
                 .userKeys();
     }
 
-    /// Returns a new pool's config with a random pool ID, the default Ceph cluster and user, and
-    /// the cluster-wide key that repeats `source`.
+    /// Returns a new pool's config with a random pool ID and the default Ceph cluster and user. The
+    /// cluster-wide key `locationKey` (`ceph.osd.pool_name` or `cephfs.path`) defaults to the value
+    /// of `source`.
     public static Map<String, String> complete(
             String driver, String locationKey, Map<String, String> config) {
         var keys = new TreeMap<>(Options.present(config));

@@ -30,8 +30,8 @@ record PoolDirectory(CephClient client, CephFsKeys keys, CephFsMount root) {
         }
         inside(folder -> {
             files().run("mkdir", "--parents", folder);
-            // Claims the directory only if it is empty. Another member of this cluster claims
-            // before it creates anything, so the check below accepts its files.
+            // Creates the ownership link only in an empty directory. Another member of this cluster
+            // creates that link before any file, so its files are never mistaken for foreign ones.
             if (files().list(List.of(folder)).isEmpty()) {
                 files().succeeds(
                                 "ln",

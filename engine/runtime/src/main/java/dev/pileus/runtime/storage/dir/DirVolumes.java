@@ -80,8 +80,9 @@ public class DirVolumes implements VolumeDriver {
         folders.copy(path(from, snapshot), path(to, asSnapshot));
     }
 
-    /// Renames a volume's directory and its snapshots' directory, in the order that keeps the
-    /// temporary volume in existence between the two steps, for crash recovery.
+    /// Renames a volume's directory and its snapshots' directory. The volume's directory moves
+    /// first if the new name is a temporary one, and last otherwise, so that crash recovery finds
+    /// it under the temporary name.
     @Override
     public void rename(VolumeName from, VolumeName to) {
         if (to.isTemporary()) {

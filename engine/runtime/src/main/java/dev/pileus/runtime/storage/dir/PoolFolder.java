@@ -139,8 +139,8 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
-    /// Removes the pool's subdirectories and ownership marker; 400 if volumes or snapshots are
-    /// left.
+    /// Removes the pool's subdirectories and ownership marker, and the pool's directory if it is in
+    /// the state directory; 400 if volumes or snapshots are left.
     public void delete() {
         demandNoVolumes();
         try {

@@ -126,7 +126,10 @@ public final class Catalog {
     }
 
     /// Replaces a volume's files atomically, by relabelling another dataset or logical volume as
-    /// its storage: a working copy, or that of a volume without snapshots.
+    /// its storage.
+    ///
+    /// @param id a temporary dataset or logical volume, or the storage of another volume that has
+    ///     no snapshots
     public synchronized void commit(VolumeName volume, String id) {
         discardSuperseded();
         var old = volume(volume).label();
@@ -283,8 +286,9 @@ public final class Catalog {
         };
     }
 
-    /// Labels the outdated generations of volumes and snapshots as unused. Must precede each change
-    /// that removes the highest generation, or a lower one would be valid again.
+    /// Labels as unused the datasets or logical volumes that a newer version (a higher generation)
+    /// of the same volume or snapshot has replaced. Must precede each change that removes the
+    /// newest version, or an older one would be valid again.
     private void discardSuperseded() {
         discard(superseded());
     }
@@ -312,8 +316,9 @@ public final class Catalog {
         cache = labels;
     }
 
-    /// Destroys the datasets or logical volumes that are labelled as unused, except working copies.
-    /// Failures are only logged: the deletion has taken effect, and [#tidy] tries again.
+    /// Destroys the datasets or logical volumes that are labelled as unused, except temporary ones
+    /// that a running operation still needs. Failures are only logged: the deletion has taken
+    /// effect, and [#tidy] tries again.
     private void destroyUnused() {
         try {
             var labels = labels();

@@ -21,7 +21,8 @@ public sealed interface Label {
     /// The label of the dataset or logical volume that holds a volume's current files.
     ///
     /// @param volumeId stays the same when the volume is renamed or gets other files
-    /// @param generation of the labels with one volume ID, only the highest is valid
+    /// @param generation increases when the volume's storage is replaced; if several labels have
+    ///     the same volume ID, the highest generation is the valid one
     record Volume(VolumeName name, String volumeId, long generation) implements Label {
         @Override
         public String text() {

@@ -45,7 +45,8 @@ public final class LabelledPool {
         return mounts;
     }
 
-    /// Returns the directory below which working copies are mounted, each under its ID.
+    /// Returns the directory below which temporary datasets or logical volumes, such as the clones
+    /// for reading snapshots, are mounted, each under its ID.
     Path workingCopies() {
         return mounts.resolve("open");
     }

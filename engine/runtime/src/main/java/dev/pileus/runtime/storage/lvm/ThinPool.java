@@ -215,8 +215,8 @@ final class ThinPool {
         }
     }
 
-    /// Attaches the loop file, if the storage pool has one, and returns whether the thin pool
-    /// exists and belongs to this storage pool.
+    /// Attaches the loop file, if the storage pool has been created in one, and returns whether the
+    /// thin pool exists and belongs to this storage pool.
     boolean open() {
         if (source.backing() == Backing.LOOP_FILE
                 && config.containsKey(LvmSource.SOURCE)

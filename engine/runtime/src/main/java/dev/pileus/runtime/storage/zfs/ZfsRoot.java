@@ -24,7 +24,7 @@ final class ZfsRoot {
     private static final String OWNER = "pileus:owner";
     private static final String CREATED = "pileus:created";
 
-    /// The bytes up to which a ZFS file system counts as empty.
+    /// The largest `referenced` size, in bytes, at which a ZFS file system counts as empty.
     private static final long EMPTY = 1 << 20;
 
     private final ZfsSource source;
@@ -215,7 +215,8 @@ final class ZfsRoot {
         ZPOOL.run(command.toArray(String[]::new));
     }
 
-    /// Returns the name of a dataset or snapshot that is left among the volumes.
+    /// Returns the name of a dataset or snapshot that still exists below the pool's `volumes`
+    /// dataset; empty if there is none.
     Optional<String> leftover() {
         return Zfs.exists(source.volumes())
                 ? Zfs.tree(source.volumes(), "type").stream()

@@ -31,7 +31,8 @@ final class ZfsStore implements LabelStore {
     /// The property that keeps `zfs mount -a` from mounting a volume at the path of a former name.
     private static final String MANUAL_MOUNT = "canmount=noauto";
 
-    /// The bytes up to which a ZFS file system counts as having no data beyond its snapshots.
+    /// The `usedbydataset` size, in bytes, above which a deleted file system is rolled back to its
+    /// last snapshot to free space. One without data of its own takes less.
     private static final long OVERHEAD = 1 << 20;
 
     private final String parent;
