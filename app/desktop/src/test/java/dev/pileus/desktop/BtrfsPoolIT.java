@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PeerMember;
+import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealIncus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A pool with a file system of its own: each member makes one of the size that it was given.
 @RealIncus
+@RealBtrfs
 @EnabledIf(
         value = "isBtrfsKnown",
         disabledReason = "This computer has no btrfs, or too few loop devices")

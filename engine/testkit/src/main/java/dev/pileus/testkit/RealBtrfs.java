@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// reason; with the environment variable `CI=true` they fail.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(RealBtrfs.RealBtrfsExtension.class)
+@ExtendWith({RealBtrfs.RealBtrfsExtension.class, LoopMountLock.class})
 public @interface RealBtrfs {
 
     /// Checks whether this host can mount btrfs on loop devices; see [RealBtrfs].

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@ExtendWith(RealCeph.Extension.class)
+@ExtendWith({RealCeph.Extension.class, LoopMountLock.class})
 public @interface RealCeph {
     /// Checks the prerequisites, and keeps the shared cluster in JUnit's root store, which closes
     /// it.
