@@ -132,7 +132,7 @@ public record Instance(
     /// @param devices null to keep the current devices
     /// @param profiles null to keep the current profiles
     /// @param refresh whether to copy a container while it runs, then stop it, transfer what has
-    ///     changed meanwhile and start it on the target; needs `instance_refresh_migration`
+    ///   changed meanwhile and start it on the target; needs `instance_refresh_migration`
     public record InstancePost(
             String name,
             boolean migration,

@@ -122,7 +122,7 @@ public final class BackupCalls {
     /// to `progress`.
     ///
     /// @param member the member to create the volume on; empty for the member that receives the
-    ///     upload
+    ///   upload
     /// @param name empty for the name in the archive
     /// @throws java.io.UncheckedIOException if the file cannot be read
     public Accepted importVolume(

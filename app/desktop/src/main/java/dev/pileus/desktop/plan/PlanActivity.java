@@ -9,7 +9,7 @@ import dev.pileus.model.text.Phrase;
 ///
 /// @param lifetime ends when the cluster is no longer shown
 /// @param work the lifetime of the quit warnings; it outlasts `lifetime`, since a change keeps
-///     running after the user leaves its cluster
+///   running after the user leaves its cluster
 record PlanActivity(Activity activity, Shell shell, Lifetime lifetime, Lifetime work) {
     PlanActivity {
         lifetime.atEnd(activity.plans()::clear);

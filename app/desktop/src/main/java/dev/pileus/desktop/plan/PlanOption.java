@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 /// One variant of a change that the plan dialog offers, such as an evacuation mode.
 ///
 /// @param planner called on the FX thread to capture the latest cluster state; returns a task that
-///     computes the plan, which may run on any thread if `source` is present
+///   computes the plan, which may run on any thread if `source` is present
 /// @param again the retry handler for a change whose remaining work cannot be derived from the
-///     cluster state. It receives the failed plan and its completed rows. If empty, a retry
-///     recomputes the plan
+///   cluster state. It receives the failed plan and its completed rows. If empty, a retry
+///   recomputes the plan
 /// @param next returns the extra action to offer when the change has ended
 /// @param source the request behind the plan; empty for an undo or a repair, which cannot be saved
 record PlanOption(

@@ -41,7 +41,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// @param silent whether its member does not answer
     /// @param mobility whether it can be migrated, or why not
     /// @param usage empty unless the instance is running and its state is polled; visible rows are
-    ///     polled first
+    ///   polled first
     record Row(
             Instance instance,
             List<String> ipv4,

@@ -30,7 +30,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     /// A table row: a cluster member and the details of its host.
     ///
     /// @param host version, kernel and hardware; empty unless the member answers and they have been
-    ///     read, which is done for visible rows first
+    ///   read, which is done for visible rows first
     record Row(MemberImage image, Optional<MemberHost> host) {
         ClusterMember member() {
             return image.member();

@@ -233,7 +233,7 @@ final class TableController<T> {
         /// Creates the record with an immutable copy of the column settings.
         ///
         /// @param tables the column settings by table name; null, taken as empty, if the settings
-        ///     file has none
+        ///   file has none
         ColumnMemory(@Nullable Map<String, Map<String, State>> tables) {
             this.tables = tables == null ? Map.of() : Map.copyOf(tables);
         }

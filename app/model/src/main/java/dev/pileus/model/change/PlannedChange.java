@@ -103,7 +103,7 @@ public interface PlannedChange {
     /// @param isDone false if the change was refused or not completed; what remains can be retried
     /// @param remarks at least one; the first summarizes the outcome
     /// @param states the final state, such as done or failed, of each row in the plan dialog's
-    ///     table, by row key
+    ///   table, by row key
     record Outcome(
             boolean isDone,
             List<Remark> remarks,

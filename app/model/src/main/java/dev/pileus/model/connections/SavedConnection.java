@@ -13,11 +13,11 @@ import java.util.Optional;
 /// @param name the unique display name
 /// @param endpoints tried in this order; other members are learned after connecting
 /// @param pin the fingerprint of the certificate that the members present; empty for unix sockets
-///     and for certificates signed by an authority
+///   and for certificates signed by an authority
 /// @param project shown first; `default` when empty
 /// @param authority the certificate authority whose certificates are accepted besides the pinned
-///     one, such as a renewed one. If there is a pin and this is [Authority#SYSTEM], only the
-///     pinned certificate is accepted.
+///   one, such as a renewed one. If there is a pin and this is [Authority#SYSTEM], only the pinned
+///   certificate is accepted.
 public record SavedConnection(
         String name,
         List<Endpoint> endpoints,

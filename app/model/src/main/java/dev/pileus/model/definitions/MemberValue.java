@@ -10,7 +10,7 @@ import java.util.Set;
 ///
 /// @param kind the suffix of the message key for the result
 /// @param about the size in bytes of the disk that a pool's `source` names, if the verdict is a
-///     warning about its content; otherwise 0
+///   warning about its content; otherwise 0
 public record MemberValue(Verdict verdict, String kind, long about) {
     private static final String DEVICES = "/dev/";
     private static final Set<String> NEED_PARENT = Set.of("macvlan", "sriov", "physical");

@@ -48,7 +48,7 @@ final class TarScanner {
     /// without finding the index.
     ///
     /// @param entries how many to read at most; with [Long#MAX_VALUE] the index does not end the
-    ///     scan
+    ///   scan
     /// @throws EOFException if the stream is cut off
     /// @throws StreamCorruptedException if a header is malformed
     Optional<String> index(long entries) throws IOException {

@@ -68,7 +68,7 @@ final class EntryJoiner {
     /// observed change that it explains.
     ///
     /// @param subject the entity that the event is about, identified as in observed changes: a
-    ///     certificate by its fingerprint, not its display name
+    ///   certificate by its fingerprint, not its display name
     /// @param member the member that sent it
     void hear(Connection database, HistorySubject subject, RecordedEntry event, String member)
             throws SQLException {

@@ -86,7 +86,7 @@ public record RecordedEntry(
     /// An operation failed.
     ///
     /// @param work a stable name such as `starting` or `evacuating`; empty for a kind of operation
-    ///     that the console does not recognise
+    ///   that the console does not recognise
     /// @param description the server's description of the operation, given only if `work` is empty
     /// @param error the server's words without secrets; empty if they could hold a command
     public record FailedOperation(String work, String description, String error)
@@ -98,7 +98,7 @@ public record RecordedEntry(
     /// A recording gap: nothing was recorded from `since` until the time of the entry.
     ///
     /// @param differences the entities that differ between the cluster states before and after the
-    ///     gap; only the first 200
+    ///   gap; only the first 200
     /// @param counts the numbers of all entities that differ, by kind of entity and of difference
     /// @param complete false if a part of the cluster could not be read for the comparison
     public record Gap(

@@ -11,25 +11,25 @@ import java.util.List;
 ///
 /// @param honoursGroup targets are limited to the cluster group that an instance was placed in
 /// @param reachesGroupOnly members with `scheduler.instance=group` are eligible for instances that
-///     were placed in one of their groups
+///   were placed in one of their groups
 /// @param startsStopped stopped instances are started on their new member if they are set to start
-///     automatically
+///   automatically
 /// @param guardsVoters refuses to evacuate a needed voter, transfers database roles first, and
-///     allows one evacuation at a time (LXD 6.9)
+///   allows one evacuation at a time (LXD 6.9)
 /// @param stopsWhenSingle the only member of a cluster stops its instances
 /// @param movesSpecialDisks disks that the server generates, such as cloud-init's, can migrate
 /// @param deletesEphemeral stops ephemeral instances like any other, which deletes them
 /// @param fallsOverHostDisks the daemon crashes when it checks whether a disk without a pool can
-///     migrate
+///   migrate
 /// @param honoursProjectGroups targets are limited to a project's `restricted.cluster.groups`
 /// @param movesPhysicalNics an interface on a managed physical network can migrate
 /// @param keepsVotersOdd promotes members only as far as the number of voters stays odd
 /// @param worksInParallel handles one instance at a time for every 16 hardware threads
 /// @param startsReturning a restore starts returning instances that the evacuation of their current
-///     member has stopped
+///   member has stopped
 /// @param placesScriptedInTurn runs the placement scriptlet before it stops an instance, skips the
-///     scriptlet if there is no candidate member, passes the candidates in a fixed order, and
-///     touches no further instance after the scriptlet refuses one
+///   scriptlet if there is no candidate member, passes the candidates in a fixed order, and touches
+///   no further instance after the scriptlet refuses one
 record ServerRules(
         NoTargetRule noTarget,
         boolean honoursGroup,

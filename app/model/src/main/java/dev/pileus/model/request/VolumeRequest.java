@@ -124,7 +124,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     ///
     /// @param volumes at least one
     /// @param target the snapshot name for a snapshot, the member name for a move, empty for a
-    ///     deletion
+    ///   deletion
     record Batch(Kind kind, List<Entity.Volume> volumes, String target) implements VolumeRequest {
         public Batch {
             if (kind != Kind.SNAPSHOT && kind != Kind.MOVE && kind != Kind.DELETE) {

@@ -81,7 +81,7 @@ final class Gates {
     /// Adds an unmet precondition that the administrator may override.
     ///
     /// @param keys the identifiers of the problems, which an override records as accepted in the
-    ///     [RunBaseline]; if empty, no override is offered
+    ///   [RunBaseline]; if empty, no override is offered
     void add(Gate gate, Collection<String> keys) {
         gates.add(gate);
         acceptable.addAll(keys);

@@ -139,7 +139,7 @@ public final class RollingRunner implements RollingControl {
     ///
     /// @param production whether the administrator has confirmed that a production cluster is meant
     /// @throws RefusedException if the plan has obstacles, the connection's read-only or production
-    ///     mark forbids it, or another run has not ended
+    ///   mark forbids it, or another run has not ended
     @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {

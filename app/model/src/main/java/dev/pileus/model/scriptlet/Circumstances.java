@@ -5,7 +5,7 @@ package dev.pileus.model.scriptlet;
 /// @param executing the member that runs the scriptlet
 /// @param evacuating whether that member is being evacuated, and so is no candidate
 /// @param lingering how many of the most recently moved instances the server still counts a second
-///     time on their target members, as pending creations
+///   time on their target members, as pending creations
 public record Circumstances(
         String executing, boolean evacuating, PredictedMoves moves, int lingering, Order order) {
     /// The order in which the candidate members are passed to the placement scriptlet.

@@ -82,7 +82,7 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
     /// given keys, sorted by name.
     ///
     /// @param others additional key names, typically those set on the server; the catalog need not
-    ///     know them
+    ///   know them
     public List<SettingKey> with(Collection<String> others) {
         var all = new TreeMap<>(keys);
         others.forEach(

@@ -45,7 +45,7 @@ public final class FreshImage {
     /// list, reports the connection as interrupted.
     ///
     /// @param parts what to read besides the server, the members and the pools; the others stay
-    ///     pending
+    ///   pending
     /// @param timeout for each request to one member
     public static ClusterImage read(
             ServerApi api, Set<Part> parts, Duration timeout, InstantSource time)

@@ -44,7 +44,7 @@ final class LookupDialogue {
     ///
     /// @param port the default port for typed addresses
     /// @param noneNeeded whether an empty result is acceptable, because this computer itself
-    ///     becomes a member
+    ///   becomes a member
     /// @return the servers that know the passphrase
     List<Candidate> ask(Dialogue dialogue, int port, boolean noneNeeded) {
         report.heading(

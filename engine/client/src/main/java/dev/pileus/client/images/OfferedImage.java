@@ -56,9 +56,9 @@ public interface OfferedImage {
     /// Looks up a container image on a remote server.
     ///
     /// @param source the server, its protocol, and a name in `alias` or `fingerprint`; the name is
-    ///     tried as an alias first, then as a prefix of a fingerprint
+    ///   tried as an alias first, then as a prefix of a fingerprint
     /// @param architectures the acceptable architecture names, best first. Used only to resolve an
-    ///     alias on a simplestreams server, and ignored if the alias ends in `/ARCHITECTURE`
+    ///   alias on a simplestreams server, and ignored if the alias ends in `/ARCHITECTURE`
     /// @throws ImageNotOfferedException if the server has no such image, or several
     /// @throws IOException if the server fails or does not answer
     static OfferedImage find(

@@ -36,7 +36,7 @@ final class ReadIndex {
     /// Returns the read index. Succeeds only on the leader.
     ///
     /// @param reported Raft terms that members have already reported, by member id; each must have
-    ///     been sampled after the database read started
+    ///   been sampled after the database read started
     Submission await(Map<Long, Long> reported, Duration timeout) {
         try {
             var leadership =

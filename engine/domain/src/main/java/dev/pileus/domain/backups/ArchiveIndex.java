@@ -28,7 +28,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
     ///
     /// @param kind whether the archive must hold an instance or a custom volume
     /// @throws ApiException 400 if the archive holds something else, is incomplete, or has an
-    ///     unsupported format, such as an optimized backup
+    ///   unsupported format, such as an optimized backup
     static ArchiveIndex of(ArchiveContents contents, ArchiveKind kind) {
         var index = contents.index();
         demandKind(index.get("type").text(), kind);

@@ -13,7 +13,7 @@ import java.util.Map;
 /// The custom volume in a backup archive, as this server is to create it.
 ///
 /// @param directories the archive directories to extract: one for each snapshot, then the one with
-///     the volume's current files
+///   the volume's current files
 record ArchivedVolume(
         NewVolume volume, List<VolumeSnapshot> snapshots, List<ArchivedFiles> directories) {
     private static final String DISK_IDS = "volatile.idmap.last";

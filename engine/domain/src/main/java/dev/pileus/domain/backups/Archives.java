@@ -71,7 +71,7 @@ public interface Archives {
     /// @param index the content of [ArchiveKind#INDEX]
     /// @param instanceConfig the content of [ArchiveKind#INSTANCE_CONFIG]
     /// @param directories the archive's instance, volume and snapshot directories that hold files,
-    ///     such as `backup/snapshots/snap0`
+    ///   such as `backup/snapshots/snap0`
     record ArchiveContents(
             YamlNode index, Optional<YamlNode> instanceConfig, Set<String> directories) {
         public ArchiveContents {

@@ -90,7 +90,7 @@ public final class CertificatesService {
     /// the same transaction.
     ///
     /// @param price returns the SQL statements that consume the token; an empty batch without a
-    ///     token
+    ///   token
     String add(
             CertificateRequest request, X509Certificate material, Function<Reader, Batch> price) {
         var entry =

@@ -52,7 +52,7 @@ public final class Restoration {
     /// evacuated ones back, and marks it as available.
     ///
     /// @param skip whether to change only the member's state, without starting or migrating
-    ///     instances
+    ///   instances
     void run(boolean skip, Progress progress) throws InterruptedException {
         maintenance.beginRestore(here.name(), !displaced().isEmpty());
         var report = new EvacuationReport(progress);

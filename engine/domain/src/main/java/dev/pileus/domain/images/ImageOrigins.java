@@ -20,7 +20,7 @@ final class ImageOrigins {
     /// The name of an image on a remote server.
     ///
     /// @param certificate the pinned server certificate. Origins with different certificates are
-    ///     distinct, so that a client cannot plant an image under this name by pinning its own.
+    ///   distinct, so that a client cannot plant an image under this name by pinning its own.
     /// @param project on the remote server, or empty
     /// @param alias an alias, a fingerprint or a fingerprint prefix
     record Origin(

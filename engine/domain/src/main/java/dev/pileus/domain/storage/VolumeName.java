@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /// Names a volume within its pool.
 ///
 /// @param name an instance's or custom volume's name with its project prefix, if any; an image's
-///     fingerprint; or a temporary name of the form `.PURPOSE.ROW`. Up to 255 bytes of any
-///     characters but slashes and white space.
+///   fingerprint; or a temporary name of the form `.PURPOSE.ROW`. Up to 255 bytes of any characters
+///   but slashes and white space.
 public record VolumeName(Kind kind, String name) {
     private static final Pattern TEMPORARY = Pattern.compile("\\.[a-z]+\\.(\\d{1,18})");
 

@@ -63,8 +63,8 @@ public final class DifferencePulls {
     /// The source volume of a pull, identified by database row IDs, which survive a rename.
     ///
     /// @param parts the IDs of the snapshots to copy, oldest first, followed by one ID that selects
-    ///     the receiving volume's new contents: a snapshot's, or [#OWN_FILES] for the source's
-    ///     current files
+    ///   the receiving volume's new contents: a snapshot's, or [#OWN_FILES] for the source's
+    ///   current files
     public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
         public Origin {
             parts = List.copyOf(parts);

@@ -16,7 +16,7 @@ public interface Differences {
     ///
     /// @param description the index of those files, from [#describe]; it is read to its end
     /// @throws IOException if the index cannot be read; a corrupt index is reported only when the
-    ///     first difference is sent
+    ///   first difference is sent
     Sender to(InputStream description) throws IOException;
 
     /// Opens a stream with the index of the receiving directory tree, from which the sending side

@@ -26,7 +26,7 @@ public final class RefreshProcedure<S> {
     /// Creates the refresh procedure for either instances or custom volumes.
     ///
     /// @param targets loads the instance or custom volume to overwrite by its row ID, under its
-    ///     lock; throws if it is no longer on this member
+    ///   lock; throws if it is no longer on this member
     public RefreshProcedure(
             DifferencePulls pulls, KeyedLocks locks, LongFunction<RefreshTarget<S>> targets) {
         this.pulls = pulls;

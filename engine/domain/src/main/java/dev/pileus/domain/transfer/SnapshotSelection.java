@@ -26,7 +26,7 @@ public record SnapshotSelection<S>(List<S> missing, List<S> surplus) {
     /// Compares the snapshots of a refresh's source and target.
     ///
     /// @param excludeOlder if true, copies a missing snapshot only if it is newer than the newest
-    ///     snapshot that both have, or if the target has a different snapshot of the same name
+    ///   snapshot that both have, or if the target has a different snapshot of the same name
     public static <S> SnapshotSelection<S> of(
             List<S> source,
             List<S> target,

@@ -95,7 +95,7 @@ public final class IncompleteVolumes {
     /// has no files yet, and returns it as stored.
     ///
     /// @param replaced the row ID of the volume being moved, if the new row only reserves its
-    ///     target name, so that its size is not counted twice; otherwise 0
+    ///   target name, so that its size is not counted twice; otherwise 0
     StoredVolume insert(
             Function<Reader, StoredVolume> drawing,
             Map<String, String> sourceConfig,

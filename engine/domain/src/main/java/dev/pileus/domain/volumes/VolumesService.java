@@ -274,7 +274,7 @@ public final class VolumesService {
     /// is on a shared pool and another member has taken it over.
     ///
     /// @param which the volume as read earlier; if it is a new one with id 0, any volume of its
-    ///     name matches
+    ///   name matches
     static StoredVolume again(Reader reader, StoredVolume which) {
         return Volumes.on(reader, which.member(), which.pool(), which.project(), which.name())
                 .filter(found -> which.id() == 0 || which.id() == found.id())

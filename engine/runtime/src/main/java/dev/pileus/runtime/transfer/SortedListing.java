@@ -21,7 +21,7 @@ final class SortedListing {
     /// Creates a listing with a custom memory budget.
     ///
     /// @param budget the number of file names to hold in memory, shared by a directory and the
-    ///     subdirectories that are listed while it is visited
+    ///   subdirectories that are listed while it is visited
     SortedListing(int budget) {
         this.budget = budget;
     }

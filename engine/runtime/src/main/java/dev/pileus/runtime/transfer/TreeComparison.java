@@ -39,9 +39,9 @@ final class TreeComparison implements AutoCloseable {
     /// reading the file.
     ///
     /// @param versions whether the versions in the receiver's index were recorded from this same
-    ///     tree
+    ///   tree
     /// @param quiet tests whether any later write to a file is sure to change its ctime; only then
-    ///     is its version recorded for the next pass
+    ///   is its version recorded for the next pass
     record Trust(boolean versions, Predicate<Version> quiet) {
         static final Trust NONE = new Trust(false, _ -> false);
     }
@@ -75,7 +75,7 @@ final class TreeComparison implements AutoCloseable {
     /// Compares a directory recursively with the receiver's copy.
     ///
     /// @param had the directory's entry in the receiver's index, whose reader must be positioned at
-    ///     the directory's children; null if the receiver lacks the directory
+    ///   the directory's children; null if the receiver lacks the directory
     private void directory(
             String name, PathHandle directory, EntryStatus status, @Nullable Entry had)
             throws IOException {

@@ -85,7 +85,7 @@ final class FilterClause implements Filter {
     /// Looks up a field by its dotted path, such as `config.user.a`; keys may contain dots too.
     ///
     /// @param nested whether `object` lies inside the listed object; only then may the path give
-    ///     prefixes of a key's parts, such as `s.priv` for `security.privileged`
+    ///   prefixes of a key's parts, such as `s.priv` for `security.privileged`
     private static JsonNode field(JsonNode object, String path, boolean nested) {
         if (object.has(path)) {
             return object.path(path);

@@ -104,7 +104,7 @@ public final class TornTail {
     /// begins there.
     ///
     /// @param searching whether the caller is scanning damaged data byte by byte; offsets without
-    ///     the entry's leading term tag are then rejected without computing a checksum
+    ///   the entry's leading term tag are then rejected without computing a checksum
     private static int end(byte[] bytes, int start, boolean searching) {
         var length = 0L;
         var content = start;

@@ -91,7 +91,7 @@ final class Subvolumes {
     /// Takes a snapshot of a single subvolume, without the nested ones.
     ///
     /// @param open the stack of snapshots whose nested subvolumes are still to be copied; the new
-    ///     snapshot is pushed if its source has any
+    ///   snapshot is pushed if its source has any
     /// @return false if the list of nested subvolumes changed while the snapshot was taken
     private static boolean snapshotOne(
             BtrfsDirectory source,

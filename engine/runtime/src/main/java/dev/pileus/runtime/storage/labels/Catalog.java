@@ -129,7 +129,7 @@ public final class Catalog {
     /// its storage.
     ///
     /// @param id a temporary dataset or logical volume, or the storage of another volume that has
-    ///     no snapshots
+    ///   no snapshots
     public synchronized void commit(VolumeName volume, String id) {
         discardSuperseded();
         var old = volume(volume).label();

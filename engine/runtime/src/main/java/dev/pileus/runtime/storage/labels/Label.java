@@ -22,7 +22,7 @@ public sealed interface Label {
     ///
     /// @param volumeId stays the same when the volume is renamed or gets other files
     /// @param generation increases when the volume's storage is replaced; if several labels have
-    ///     the same volume ID, the highest generation is the valid one
+    ///   the same volume ID, the highest generation is the valid one
     record Volume(VolumeName name, String volumeId, long generation) implements Label {
         @Override
         public String text() {

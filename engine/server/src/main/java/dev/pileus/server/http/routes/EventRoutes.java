@@ -112,11 +112,10 @@ public final class EventRoutes implements Routes {
         /// when the backlog is full.
         ///
         /// @param trusted whether the client's certificate is still trusted. Checked before each
-        ///     send, not during publishing: it may query the database, which publishes events
-        ///     itself.
+        ///   send, not during publishing: it may query the database, which publishes events itself.
         /// @param wanted selects the events to send, given whether each originated on this member
         /// @param places limits the client's open event sockets; this socket closes at once if no
-        ///     permit is free
+        ///   permit is free
         EventSocket(
                 EventHub events,
                 BooleanSupplier trusted,
