@@ -10,15 +10,16 @@ public interface Lookup extends AutoCloseable {
     /// spaces.
     String passphrase();
 
-    /// Returns when the search ends. Servers that were found by then stay connected.
+    /// Returns the instant at which the search for servers times out. Servers that were found by
+    /// then stay connected.
     Instant expires();
 
     /// Returns the network interfaces on which multicast announcements of waiting servers are
     /// received, such as `eth0 (192.0.2.0/24)`.
     List<String> interfaces();
 
-    /// Returns why the search for servers has ended: it timed out, or too many attempts have
-    /// failed. Empty while it runs.
+    /// Returns why the search for servers has ended: it timed out, too many attempts have failed,
+    /// or it was closed. Empty while it runs.
     Optional<Notice> ended();
 
     /// Returns the servers that have announced themselves or were added by address, sorted by name.

@@ -2,7 +2,7 @@ package dev.pileus.cloud;
 
 import java.util.List;
 
-/// The TCP ports of a server.
+/// The TCP ports that a server uses during a cluster set-up and as a cluster member.
 public final class Ports {
     /// The port of the daemon's REST API, for clients and members.
     public static final int API = 8443;

@@ -61,8 +61,9 @@ public interface Database extends AutoCloseable {
         var broken = 0;
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var began = System.nanoTime();
-            // Only the first attempt needs `readLatest`: a retry's read waits for this member's
-            // rejected write, which follows the conflicting write in the log.
+            // Only the first attempt at the transaction needs `readLatest`. On a retry, `read`
+            // already sees the conflicting write: it waits for this member's rejected write, which
+            // is later in the log.
             var decision = attempt == 0 ? readLatest(change::apply) : read(change::apply);
             if (decision.batch().isEmpty()) {
                 return decision.result();

@@ -12,8 +12,8 @@ record CephConf(String text) {
     private static final String GLOBAL = "global";
     private static final String MON_HOST = "mon_host";
 
-    /// Matches the values that may be written to `ceph.conf`: an ID, a list of addresses or a
-    /// subnet.
+    /// Matches the values that may be written to `ceph.conf`, such as an ID, a list of addresses or
+    /// a subnet.
     private static final Pattern VALUE = Pattern.compile("[\\w.:,/\\[\\] =-]*");
 
     static CephConf of(CephAccess access) {

@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 public record LanInterface(String name, Prefix prefix) {
     private static final Logger LOG = LoggerFactory.getLogger(LanInterface.class);
 
-    /// Returns the interfaces that are up and have multicast, each with one address: IPv4 if it has
-    /// one, and that of the widest subnet, since a floating address usually has none. Leaves out
-    /// loopback, tunnels and link-local addresses.
+    /// Returns the interfaces that are up and have multicast, each with one address. Prefers IPv4,
+    /// and then the shortest prefix, which avoids floating addresses: those are usually a /32.
+    /// Leaves out loopback, tunnels and link-local addresses.
     ///
-    /// @param subnet in which the address has to lie; empty for any
-    /// @throws CloudException if that is no subnet
+    /// @param subnet the CIDR subnet in which the address has to lie; empty for any
+    /// @throws CloudException if `subnet` is malformed
     public static List<LanInterface> usable(String subnet) {
         var wanted = Optional.of(subnet).filter(text -> !text.isEmpty()).map(Prefix::parse);
         var found = new ArrayList<LanInterface>();

@@ -37,7 +37,8 @@ public final class DaemonSocket {
     /// Finds the socket of the chosen daemon, or of the only one, with the given environment
     /// variables and file system root.
     ///
-    /// @param root the folder below which the usual folders lie
+    /// @param root the folder against which the daemons' default folders, such as `var/lib/incus`,
+    ///     are resolved
     static Path find(String choice, Map<String, String> environment, Path root) {
         if (!choice.isEmpty() && !NAMES.contains(choice)) {
             return explicit(choice);

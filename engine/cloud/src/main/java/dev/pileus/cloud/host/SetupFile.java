@@ -55,8 +55,8 @@ final class SetupFile {
 
     void write(SetupRecord setup) {
         try {
-            // Creates the folders with the default mode: containers reach the engine's folder
-            // through the same parent.
+            // Creates /var/lib/pileus/cloud with the default mode, not a private one: containers
+            // must traverse /var/lib/pileus to reach the engine's folder.
             Files.createDirectories(folder);
             AtomicFile.write(file, Json.mapper().writeValueAsString(new Stored(VERSION, setup)));
             try (var directory = FileChannel.open(folder)) {

@@ -24,10 +24,11 @@ public final class ThisComputer implements CloudHost {
     private final HostCeph ceph;
     private final CephAdmin cephAdmin;
 
-    /// Sends nothing to the daemon yet.
+    /// Creates the set-up operations for this server's host, daemon and Ceph, without contacting
+    /// the daemon yet.
     ///
     /// @param socket the daemon's unix socket
-    /// @param serveCommand the words with which systemd starts `cloud serve` for that daemon
+    /// @param serveCommand the command line with which systemd starts `cloud serve` for that daemon
     public ThisComputer(Path socket, List<String> serveCommand, InstantSource time) {
         var programs = new InstalledPrograms();
         client = ServerClient.open(ClientSettings.unix(socket));

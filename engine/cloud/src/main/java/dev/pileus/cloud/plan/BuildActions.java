@@ -135,8 +135,9 @@ final class BuildActions {
         }
     }
 
-    /// Cleans up after a failed join: revokes the join token and removes the member entry. After a
-    /// lost connection the server may have joined, so its entry stays until the next run checks it.
+    /// Cleans up after a failed join: revokes the join token, and removes the member entry if the
+    /// server is still standalone. After a lost connection the server may have joined, so its entry
+    /// stays until the next run checks it.
     private void withdraw(String name, CloudException failure) {
         try {
             cluster().revoke(name);

@@ -99,8 +99,8 @@ final class Outlook {
                                         .collect(Collectors.joining("; "))));
     }
 
-    /// Returns the existing members whose Ceph monitor or OSDs are down. Adding a server does not
-    /// replace a monitor.
+    /// Returns the existing members whose Ceph monitor or OSDs are down. Ceph stays degraded after
+    /// the set-up, since an added server does not take over a failed monitor.
     private List<String> failingCephMembers() {
         return survey.target().flatMap(Survey.Target::ceph).stream()
                 .flatMap(ceph -> ceph.status().members().stream())

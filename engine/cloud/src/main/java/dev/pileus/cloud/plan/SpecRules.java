@@ -153,8 +153,9 @@ final class SpecRules {
         }
     }
 
-    /// Reports an error if the choices conflict with what an earlier run may have created: its
-    /// set-up id, local pool driver, Ceph subnets, or pools that lack a new member.
+    /// Reports an error if the settings of a resumed set-up conflict with what its earlier run may
+    /// have created: they have another set-up id, local pool driver or Ceph subnets, or add a
+    /// member although pools already exist.
     private void sameAsBegun(ClusterFacts facts) {
         var earlier = survey.unfinished().orElse(spec);
         boolean otherPool =

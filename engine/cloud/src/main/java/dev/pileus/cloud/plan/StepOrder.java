@@ -105,8 +105,9 @@ final class StepOrder {
         }
     }
 
-    /// Adds the steps for Ceph's daemons and pools. `cloud serve` starts first: that step marks the
-    /// member as running Ceph, so that no check overlooks its daemons.
+    /// Adds the steps for Ceph's daemons and pools. `cloud serve` starts first, because that step
+    /// marks the member as running Ceph: an unmarked member could be removed without regard to its
+    /// Ceph daemons.
     private void cephDaemons() {
         each(BuildStep.Action.CEPH_SERVICE, spec.members());
         each(BuildStep.Action.CEPH_CONTROL, controlMembers());

@@ -1,6 +1,6 @@
 /// Turns discovered servers into a cluster: [Survey] checks the servers, [CloudProposal] suggests
-/// the choices, [CloudPlan] validates the choices and lists the steps, and [CloudBuild] runs the
-/// steps.
+/// the disks, storage and network, [CloudPlan] validates these settings and lists the steps, and
+/// [CloudBuild] runs the steps.
 @NullMarked
 package dev.pileus.cloud.plan;
 

@@ -21,7 +21,8 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
     /// Applies the preseed's values over the proposed defaults, which also carry the id of an
     /// unfinished set-up.
     ///
-    /// @param survey of servers that the preseed lists, and that have all answered
+    /// @param survey the inspected servers; each must be listed in the preseed and must have
+    ///     answered
     public static PreseedChoices of(CloudPreseed preseed, Survey survey, String newId) {
         var notices = new ArrayList<Notice>();
         var proposal = CloudProposal.of(survey, newId);

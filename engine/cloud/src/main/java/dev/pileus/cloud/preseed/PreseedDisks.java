@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the disks that a preseed names or matches, server by server. It chooses no others, and one
-/// that holds data only with `wipe: true`.
+/// Selects, server by server, the disks that a preseed names or that its filters match, and no
+/// others. A disk that holds data is selected only if the preseed sets `wipe: true`.
 final class PreseedDisks {
     private static final String BY_ID = "/dev/disk/by-id/";
 
@@ -208,8 +208,9 @@ final class PreseedDisks {
             };
         }
 
-        /// Returns the choice for a disk. A disk claimed by an earlier run keeps its recorded
-        /// choice, by which its server recognizes the claim.
+        /// Returns the [DiskChoice] that selects a disk for the set-up. For a disk that an earlier
+        /// run has claimed, reuses the recorded one, since the server recognizes its claim by the
+        /// disk identity in it.
         private DiskChoice choice(Disk disk, boolean wipe) {
             return among(proposed.disks(), disk)
                     .filter(_ -> disk.state() == Disk.State.CLAIMED)

@@ -57,7 +57,7 @@ public final class CephRemoval {
     public interface Progress {
         /// Reports a step before it changes anything. An exception ends the removal there.
         default void started(Step step) {
-            // Ignores the start of a step by default.
+            // Does nothing: a listener need not show when a removal step starts.
         }
 
         /// Reports how many placement groups are still to be moved; `total` is the highest count
@@ -68,7 +68,7 @@ public final class CephRemoval {
 
         /// Reports a problem that the removal leaves for the administrator to resolve.
         default void warn(Notice notice) {
-            // Ignores the warning by default.
+            // Does nothing: a listener need not show the warnings of a removal.
         }
 
         /// Returns whether the user has cancelled the removal. Cancelling a drain marks the

@@ -50,8 +50,9 @@ record InitiatorHandshake(
         }
     }
 
-    /// Sends the initiator's response and reads the server's decision. Counts the passphrase try
-    /// first: with the response the server can test a guess, and need not answer.
+    /// Sends the initiator's response and reads the server's decision. Counts the attempt against
+    /// the limit of passphrase guesses before sending, since a rogue server could use the response
+    /// to test a guess and then never reply.
     private Optional<Refusal> respond(
             TlsConnection connection, Response response, PassphraseProof proof) throws IOException {
         var charged = budget.charge(connection.address());

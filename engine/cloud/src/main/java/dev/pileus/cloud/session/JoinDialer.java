@@ -15,9 +15,10 @@ import java.util.concurrent.Semaphore;
 
 /// Connects an initiator to waiting servers. Thread-safe.
 ///
-/// A run of `cloud join` is known by the fingerprint of its certificate, which is also the id of
-/// its announcement. Each run has one connection, at however many addresses it is reached, and a
-/// run with another passphrase costs both sides one try.
+/// A `cloud join` process is identified by the fingerprint of its certificate, which is also the id
+/// of its announcement. Each process gets one connection, even if it is reached at several
+/// addresses. One with a different passphrase is not retried, so it uses up only one of each side's
+/// limited passphrase attempts.
 final class JoinDialer {
     private static final int HANDSHAKES = 16;
 

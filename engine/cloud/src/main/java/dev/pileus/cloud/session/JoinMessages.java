@@ -14,8 +14,8 @@ final class JoinMessages {
     /// proof.
     record Offer(int protocol, FirstRound firstRound) {}
 
-    /// The joining server's reply to the offer: a refusal, or both of its rounds of the passphrase
-    /// proof.
+    /// The joining server's reply to the initiator's opening message: a refusal, or both of its
+    /// rounds of the passphrase proof.
     record Challenge(
             Optional<Refusal> refusal,
             Optional<FirstRound> firstRound,
@@ -56,7 +56,8 @@ final class JoinMessages {
             this.joinerKey = joinerKey;
         }
 
-        /// Returns whether the same run of `cloud join` would refuse again.
+        /// Returns whether retrying the handshake is pointless, because the same `cloud join`
+        /// process would refuse this initiator again.
         boolean isFinal() {
             return this != BUSY && this != TOO_MANY_TRIES;
         }

@@ -30,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds servers that run `cloud join`, by mDNS and by address, and keeps those connected that know
-/// the passphrase. After a reconnection, the server's candidate has a new `host`.
+/// the passphrase. A reconnected server is listed with a new connection object, which callers must
+/// fetch again from [#candidates].
 public final class LanLookup implements Lookup {
     /// How long the initiator and a joining server wait for each other by default.
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(60);

@@ -16,8 +16,8 @@ final class ServiceHandshake {
 
     /// The client's request for admission to `cloud serve`.
     ///
-    /// @param target the member that a client of the unix socket wants; empty for the one that
-    ///   answers
+    /// @param target the cluster member to which the calls of a unix socket client are to be
+    ///     forwarded; empty for the member that receives this request
     record Request(int protocol, Optional<Target> target) {}
 
     record Target(String member, ServiceAddress address) {}
@@ -31,10 +31,11 @@ final class ServiceHandshake {
         }
     }
 
-    /// Asks an authenticated service for admission, and closes the channel unless it is given.
+    /// Runs the client's handshake with a member's `cloud serve`, whose identity the caller has
+    /// verified, and returns a proxy for remote calls to it. Closes the channel on failure.
     ///
     /// @param name of the member, for messages
-    /// @throws CloudException if the service refuses
+    /// @throws CloudException if `cloud serve` refuses the client
     static CloudHost open(FrameChannel channel, String name, Optional<Target> target)
             throws IOException {
         try {

@@ -67,7 +67,7 @@ public final class CallDispatcher {
     /// Serves remote calls until the connection ends. Then interrupts the calls that still run and
     /// waits for them, so that they cannot overlap with their retries.
     ///
-    /// @return whether the call that the observer treats as final has succeeded
+    /// @return whether a call that ends the session, such as `HostSetup.finish`, has succeeded
     public boolean serve() {
         try {
             var end = link.run(Request.class, this::receive);

@@ -35,8 +35,9 @@ final class WireJson {
 
     /// The message that returns the result or failure of a remote call.
     ///
-    /// @param connectionLost whether the failure is that of a connection beyond the server
-    /// @param last whether the server ends with this reply
+    /// @param connectionLost whether the call failed because the server lost its own connection,
+    ///     such as to its daemon or to another member
+    /// @param last whether the server stops serving after this reply
     record Reply(
             long id,
             JsonNode result,
