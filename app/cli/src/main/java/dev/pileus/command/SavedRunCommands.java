@@ -127,8 +127,8 @@ final class SavedRunCommands {
                             given);
         }
 
-        /// Returns the `--answer` choice for the saved pause; without that option, `RESUME` if the
-        /// pause offers it.
+        /// Returns the answer to the pause of a saved rolling run: that of `--answer`, which the
+        /// pause must offer, or else `RESUME`; empty if it does not offer that either.
         private Optional<RunFollower.Answer> answer(Optional<Hold> hold) {
             var choice = answer == null ? Hold.Choice.RESUME : answer;
             var offered = hold.filter(one -> one.choices().contains(choice));

@@ -12,7 +12,8 @@ public record RecordedPeriod(Instant start, Instant end, Ending ending) {
     /// end.
     public static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
-    /// The time without a heartbeat after which a period counts as ended.
+    /// How long a console may fail to record its own heartbeat before its period of history counts
+    /// as ended.
     public static final Duration SILENCE = HEARTBEAT.multipliedBy(3);
 
     /// Why a period ended.

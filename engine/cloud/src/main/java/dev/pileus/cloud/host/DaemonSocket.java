@@ -38,7 +38,7 @@ public final class DaemonSocket {
     /// variables and file system root.
     ///
     /// @param root the folder against which the daemons' default folders, such as `var/lib/incus`,
-    ///     are resolved
+    ///   are resolved
     static Path find(String choice, Map<String, String> environment, Path root) {
         if (!choice.isEmpty() && !NAMES.contains(choice)) {
             return explicit(choice);

@@ -22,7 +22,7 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
     /// unfinished set-up.
     ///
     /// @param survey the inspected servers; each must be listed in the preseed and must have
-    ///     answered
+    ///   answered
     public static PreseedChoices of(CloudPreseed preseed, Survey survey, String newId) {
         var notices = new ArrayList<Notice>();
         var proposal = CloudProposal.of(survey, newId);

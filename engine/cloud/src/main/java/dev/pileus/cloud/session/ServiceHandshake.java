@@ -17,7 +17,7 @@ final class ServiceHandshake {
     /// The client's request for admission to `cloud serve`.
     ///
     /// @param target the cluster member to which the calls of a unix socket client are to be
-    ///     forwarded; empty for the member that receives this request
+    ///   forwarded; empty for the member that receives this request
     record Request(int protocol, Optional<Target> target) {}
 
     record Target(String member, ServiceAddress address) {}

@@ -36,7 +36,7 @@ final class WireJson {
     /// The message that returns the result or failure of a remote call.
     ///
     /// @param connectionLost whether the call failed because the server lost its own connection,
-    ///     such as to its daemon or to another member
+    ///   such as to its daemon or to another member
     /// @param last whether the server stops serving after this reply
     record Reply(
             long id,

@@ -65,7 +65,8 @@ final class DhcpHosts {
         return byMac(read(NAMES));
     }
 
-    /// Removes NICs with their host names.
+    /// Removes the entries for these MAC addresses from dnsmasq's files of reservations and host
+    /// names.
     void release(Set<String> hardwareAddresses) throws IOException {
         for (var file : List.of(NAMES, NICS)) {
             write(

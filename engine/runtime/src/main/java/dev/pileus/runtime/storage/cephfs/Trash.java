@@ -38,8 +38,8 @@ record Trash(RemoteFiles files, Path parent) {
     /// Removes a renamed directory. A failure is only logged, since the rest blocks no name.
     private void remove(Path folder) {
         try {
-            // Deletes the snapshots of every subdirectory first: containers can take them anywhere,
-            // and each keeps its directory from being removed.
+            // Deletes the CephFS snapshots of every subdirectory first: a container can create one
+            // in any directory, which then cannot be removed.
             files.snapshots(files.directories(folder))
                     .forEach(snapshot -> files.run("rmdir", snapshot));
             files.runLong("rm", "--recursive", "--force", "--one-file-system", folder);
