@@ -1,5 +1,6 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -141,6 +142,10 @@ public record RemovalForecast(
                         .toList();
         if (!doubts.isEmpty()) {
             return List.of(new Obstacle.Unknown(doubts));
+        }
+        // A member that is really down loses the leadership long before it counts as offline.
+        if (known.get().member().isLeader() && known.get().condition() == MemberStatus.OFFLINE) {
+            return List.of(new Obstacle.Unknown(List.of(new Doubt.StalledHeartbeats(member))));
         }
         return switch (roles.meanwhile().state()) {
             case LOST -> List.of(new Obstacle.VoterNeeded(Quorum.of(image)));

@@ -2,6 +2,7 @@ package dev.pileus.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
@@ -213,6 +214,14 @@ class VerdictPropertiesTest {
                                 world.view().knowsMembers() && world.visiblySpare(Set.of(i)) >= 0);
             }
         }
+    }
+
+    @Property(seed = SEED, tries = TRIES)
+    void noRemovalOfAnOfflineLeaderIsOffered(@ForAll("worlds") World world) {
+        var image = world.image();
+        boolean offline = image.leader().orElseThrow().condition() == MemberStatus.OFFLINE;
+
+        assertThat(offline && RemovalForecast.of(image, "m0", "").obstacles().isEmpty()).isFalse();
     }
 
     @Property(seed = SEED, tries = TRIES)
