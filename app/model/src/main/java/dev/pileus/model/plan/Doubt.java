@@ -97,14 +97,14 @@ public sealed interface Doubt {
     }
 
     /// Returns the doubt about a member list that contradicts itself: it names a leader, but shows
-    /// that leader as Offline, no member as Online, and no majority of answering voters.
+    /// no member as Online, some as Offline, and no majority of answering voters.
     static Optional<StalledHeartbeats> aboutHeartbeats(ClusterImage image) {
+        var statuses = image.members().stream().map(MemberImage::condition).toList();
         return image.leader()
-                .filter(leader -> leader.condition() == MemberStatus.OFFLINE)
                 .filter(_ -> image.link() instanceof Link.Connected)
                 .filter(_ ->
-                        image.members().stream()
-                                .noneMatch(one -> one.condition() == MemberStatus.ONLINE))
+                        statuses.contains(MemberStatus.OFFLINE)
+                                && !statuses.contains(MemberStatus.ONLINE))
                 .filter(_ -> !VoterCount.of(image, List.of()).quorum().holds())
                 .map(leader -> new StalledHeartbeats(leader.name()));
     }

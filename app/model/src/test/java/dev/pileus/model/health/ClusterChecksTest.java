@@ -50,6 +50,13 @@ class ClusterChecksTest {
     }
 
     @Test
+    void anEvacuatedLeaderWithoutHeartbeatsIsNoLostQuorumEither() {
+        cluster.scene.status("Evacuated", "m1").status("Offline", "m2", "m3");
+        assertThat(cluster.outcome(CheckCode.MEMBER_OFFLINE)).isEqualTo("error cluster");
+        assertThat(cluster.outcome(CheckCode.NO_SPARE_VOTE)).isEqualTo("unchecked");
+    }
+
+    @Test
     void memberSilent() {
         var code = CheckCode.MEMBER_SILENT;
         assertThat(cluster.outcome(code)).isEqualTo("passed");
