@@ -218,6 +218,43 @@ class DefinitionsIT {
         }
     }
 
+    /// The settings of a member that was down when the wizard opened may erase a disk.
+    @Test
+    void createsNoPoolWithUnreadSettingsOnPileus(PileusCluster pileus) throws Exception {
+        var pool = new Entity.StoragePool("unread");
+        for (var member : pileus.members()) {
+            pileus.client("storage", "create", "unread", "dir", "--target", member.name());
+        }
+        try (var window = open(pileus)) {
+            awaitPool(window, "unread", "Pending");
+            pileus.killDaemon("m3");
+            window.awaitCondition("m3", MemberStatus.OFFLINE);
+            window.act("definition.finish", pool);
+            window.click("#wizard-next");
+            window.awaitClickable("#source-m1");
+            window.type("#source-m1", disks.toString());
+            window.click("#wizard-next");
+            window.awaitSaid("You can define it now");
+
+            pileus.startDaemon("m3");
+            pileus.awaitOnline();
+            window.awaitSaid("settings on m3 could not be read");
+            assertThat(window.node("#plan-run").isDisabled()).isTrue();
+
+            robot.push(KeyCode.ESCAPE);
+            window.act("definition.finish", pool);
+            window.click("#wizard-next");
+            window.awaitClickable("#source-m3");
+            window.click("#wizard-next");
+            window.click("#plan-run");
+            awaitPool(window, "unread", "Created");
+        } finally {
+            pileus.startDaemon("m3");
+            pileus.awaitOnline();
+            pileus.client("storage", "delete", "unread");
+        }
+    }
+
     @Test
     void profilesAndProjectsOnIncus(IncusCluster incus) throws Exception {
         profilesAndProjects(incus);

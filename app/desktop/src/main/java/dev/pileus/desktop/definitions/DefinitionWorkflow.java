@@ -304,7 +304,13 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 common(),
                 members,
                 begun.isPresent(),
-                wiped());
+                wiped(),
+                unread());
+    }
+
+    private List<String> unread() {
+        return begun.map(known -> DefinitionSurvey.unread(known.in(image), shares, image))
+                .orElse(List.of());
     }
 
     /// Returns the disks that `source.wipe` erases, as `MEMBER:SOURCE`. A standalone server's disk

@@ -4,6 +4,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -150,6 +151,22 @@ public record DefinitionPlan(
             wanted.members().values().forEach(all::putAll);
         }
         return all;
+    }
+
+    /// Blocks the creation of a pool while a member's settings are unread, since they may erase a
+    /// disk that the acknowledgement does not name.
+    @Override
+    public List<Remark> obstacles() {
+        boolean createsPool =
+                wanted.kind() == Kind.POOL && !presence.isCreated() && silent.isEmpty();
+        var unread = wanted.unread().stream().filter(presence.members()::contains).toList();
+        return createsPool && !unread.isEmpty()
+                ? List.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("definitions.unread", Phrase.firstOf(unread, 4, ", ")),
+                                Phrase.of("definitions.unread.detail")))
+                : List.of();
     }
 
     @Override

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /// @param members the member-specific configuration, by member name
 /// @param corrects whether to update the settings of members where it is defined but not created
 /// @param wiped disks that creating it erases, including those that members have configured already
+/// @param unread members where it is defined with settings that could not be read, so that `wiped`
+///   may lack their disks
 public record DefinitionRequest(
         Kind kind,
         String project,
@@ -30,11 +32,27 @@ public record DefinitionRequest(
         Map<String, String> config,
         Map<String, Map<String, String>> members,
         boolean corrects,
-        List<String> wiped) {
+        List<String> wiped,
+        List<String> unread) {
     public DefinitionRequest {
         config = Map.copyOf(config);
         members = Map.copyOf(members);
         wiped = List.copyOf(wiped);
+        unread = List.copyOf(unread);
+    }
+
+    /// Creates a request without unread members.
+    public DefinitionRequest(
+            Kind kind,
+            String project,
+            String name,
+            String type,
+            String description,
+            Map<String, String> config,
+            Map<String, Map<String, String>> members,
+            boolean corrects,
+            List<String> wiped) {
+        this(kind, project, name, type, description, config, members, corrects, wiped, List.of());
     }
 
     /// Returns a request to finish a pending or errored pool or network.

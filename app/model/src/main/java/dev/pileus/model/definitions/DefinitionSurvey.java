@@ -4,6 +4,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
+import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -77,6 +78,16 @@ public record DefinitionSurvey(
                         Optional.ofNullable(shares.get(member.name()))
                                 .map(share -> !share.isCreated())
                                 .orElse(!present.contains(member.name())))
+                .toList();
+    }
+
+    /// Returns the members where a pool or network is defined but whose state was not read.
+    public static List<String> unread(
+            Presence presence, Map<String, Share> shares, ClusterImage image) {
+        return image.members().stream()
+                .map(MemberImage::name)
+                .filter(member ->
+                        presence.members().contains(member) && !shares.containsKey(member))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.store.Entity;
@@ -72,6 +73,14 @@ class RequestMappingTest {
                         RequestMapping.cases(ChangeRequest.class)
                                 .map(type -> RequestMapping.typeName(ChangeRequest.class, type)))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void readsAPoolThatWasSavedWithoutUnreadMembers() {
+        var saved = YamlReader.read("{kind: pool, name: fast, type: zfs, corrects: true}");
+
+        assertThat(RequestMapping.read(saved, DefinitionRequest.class))
+                .isEqualTo(DefinitionRequest.begun(DefinitionRequest.Kind.POOL, "", "fast", "zfs"));
     }
 
     @Test

@@ -33,6 +33,21 @@ class DefinitionChangeTest {
                         List.of(wiped)));
     }
 
+    private static ChangeRequest unreadOnM3() {
+        return new DefinitionChange.Define(
+                new DefinitionRequest(
+                        DefinitionRequest.Kind.POOL,
+                        "",
+                        "fast",
+                        "zfs",
+                        "",
+                        Map.of(),
+                        DISK,
+                        true,
+                        List.of(),
+                        List.of("m3")));
+    }
+
     private static ChangeRequest network(String type) {
         return new DefinitionChange.Define(
                 new DefinitionRequest(
@@ -95,6 +110,26 @@ class DefinitionChangeTest {
                                         fast("Pending", List.of(), "m1", "m2")))
                         .steps("m3 | prepare")
                         .commands("lxc storage create fast zfs --target m3")
+                        .cautions("m3: no answer.")
+                        .result("“fast” is defined. Finish it when all members answer."),
+                planning(
+                                unreadOnM3(),
+                                SampleImages.withPools(
+                                        incus(), fast("Pending", List.of(), "m1", "m2", "m3")))
+                        .steps(
+                                "m2 | correct the settings | source=/dev/sdb",
+                                "fast | create on all members")
+                        .commands(
+                                "incus storage set fast source=/dev/sdb --target m2",
+                                "incus storage create fast zfs")
+                        .obstacles("The pool’s settings on m3 could not be read."),
+                planning(
+                                unreadOnM3(),
+                                SampleImages.withPools(
+                                        incus().status("Offline", "m3"),
+                                        fast("Pending", List.of(), "m1", "m2", "m3")))
+                        .steps("m2 | correct the settings | source=/dev/sdb")
+                        .commands("incus storage set fast source=/dev/sdb --target m2")
                         .cautions("m3: no answer.")
                         .result("“fast” is defined. Finish it when all members answer."),
                 planning(network("ovn"), incus().image())
