@@ -118,11 +118,19 @@ class InstanceMoveIT {
             if (cluster instanceof IncusCluster) {
                 Files.createDirectory(inTheWay);
             }
-            moveInVain(window, cluster, "move-refused-", () -> {});
+            moveInVain(
+                    window,
+                    cluster,
+                    "move-refused-",
+                    () -> window.awaitSaid("The device data (c1) does not move"));
             Files.deleteIfExists(inTheWay);
             window.dismissNotices();
 
             cluster.client("storage", "volume", "detach", "default", "data", "c1");
+            window.awaitImage(
+                    "c1 without its volume",
+                    TIMEOUT,
+                    image -> !image.instances().getFirst().expandedDevices().containsKey("data"));
 
             // only once the plan is open: the console refuses a target that it has found silent
             moveInVain(window, cluster, "move-died-", () -> cluster.killDaemon("m2"));

@@ -13,6 +13,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -162,15 +163,18 @@ public record InstanceMove(
             List<InstanceKey> instances,
             String target,
             StockCommands commands) {
-        return unscripted(image, instances, target, commands).scripted(image);
+        return withoutCautions(image, instances, target, commands).cautioned(image);
     }
 
-    private InstanceMove scripted(ClusterImage image) {
-        return new InstanceMove(
-                moves, targets, hindrances, commands, undone, ScriptedMoves.cautions(image, moves));
+    private InstanceMove cautioned(ClusterImage image) {
+        var all = new ArrayList<>(ScriptedMoves.cautions(image, moves));
+        if (undone.isEmpty()) {
+            all.addAll(TiedMoves.cautions(image, moves));
+        }
+        return new InstanceMove(moves, targets, hindrances, commands, undone, all);
     }
 
-    private static InstanceMove unscripted(
+    private static InstanceMove withoutCautions(
             ClusterImage image,
             List<InstanceKey> instances,
             String target,
@@ -193,14 +197,15 @@ public record InstanceMove(
         // not on the tested member already.
         var free = new HashMap<String, InstanceKey>();
         var hindered = new HashMap<String, InstanceKey>();
-        for (var move : unscripted(image, instances, "", commands).moves()) {
+        for (var move : withoutCautions(image, instances, "", commands).moves()) {
             var alone = of(image, List.of(move), List.of(), commands, List.of());
             (alone.isPossible() ? free : hindered).putIfAbsent(move.from(), move.instance());
         }
         var sample =
                 Stream.of(free, hindered).flatMap(each -> each.values().stream().limit(2)).toList();
         return image.members().stream()
-                .filter(member -> unscripted(image, sample, member.name(), commands).isPossible())
+                .filter(member ->
+                        withoutCautions(image, sample, member.name(), commands).isPossible())
                 .toList();
     }
 
@@ -212,7 +217,7 @@ public record InstanceMove(
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
                         : moves.stream().map(Move::target);
-        return of(image, moves, targets.distinct().toList(), commands, undone).scripted(image);
+        return of(image, moves, targets.distinct().toList(), commands, undone).cautioned(image);
     }
 
     private static InstanceMove of(

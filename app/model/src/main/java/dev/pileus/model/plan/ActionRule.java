@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Decides the evacuation action of an instance as the servers do: by the request's mode, else by
 /// the instance's `cluster.evacuate`; else it migrates, unless a device is local to the member.
@@ -64,7 +65,12 @@ record ActionRule(
 
     /// Returns the first device, by name, that ties an instance to its member.
     Optional<Reason> firstTie(Instance instance) {
-        return new TreeMap<>(instance.expandedDevices())
+        return ties(instance, instance.expandedDevices()).findFirst();
+    }
+
+    /// Returns those of the given devices that tie an instance to its member, sorted by name.
+    Stream<Reason> ties(Instance instance, Map<String, Map<String, String>> devices) {
+        return new TreeMap<>(devices)
                 .entrySet().stream()
                         .flatMap(device ->
                                 tie(instance.project(), device.getKey(), device.getValue())
@@ -73,8 +79,7 @@ record ActionRule(
                                                         instance,
                                                         device.getKey(),
                                                         device.getValue()))
-                                        .stream())
-                        .findFirst();
+                                        .stream());
     }
 
     /// Returns whether evacuating or restoring this instance crashes the daemon. The request's mode

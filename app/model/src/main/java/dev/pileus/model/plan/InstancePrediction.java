@@ -1,5 +1,6 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
@@ -7,6 +8,7 @@ import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,14 @@ public final class InstancePrediction {
     /// `cluster.evacuate` says.
     public boolean hasLocalDevices(Instance instance) {
         return evacuation.firstTie(instance).isPresent();
+    }
+
+    /// Returns the devices that a move leaves on the instance's member, sorted by name. Omits
+    /// volumes attached with `dependent=true`, which the server migrates with the instance.
+    public List<Reason> devicesLeftBehind(Instance instance) {
+        var devices = new HashMap<>(instance.expandedDevices());
+        devices.values().removeIf(device -> Flags.isOn(device.getOrDefault("dependent", "")));
+        return evacuation.ties(instance, devices).toList();
     }
 
     /// Returns the instances on an unreachable member that can be moved off it because their root

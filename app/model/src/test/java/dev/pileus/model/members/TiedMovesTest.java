@@ -1,0 +1,108 @@
+package dev.pileus.model.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TiedMovesTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+    private static Scene scene(Guest guest) {
+        return Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3")
+                .pool("local", "zfs")
+                .pool("shared", "ceph")
+                .add(guest);
+    }
+
+    private static Guest withVolumeOn(String pool) {
+        return Guest.stopped("web")
+                .device("data", "type=disk", "pool=" + pool, "source=data", "path=/data");
+    }
+
+    private static InstanceMove move(Scene scene) {
+        return InstanceMove.of(
+                scene.image(),
+                List.of(new InstanceKey("default", "web")),
+                "m2",
+                new StockCommands(Product.INCUS, ""));
+    }
+
+    private static List<String> cautions(InstanceMove move) {
+        return move.cautions().stream().map(one -> ENGLISH.text(one.headline())).toList();
+    }
+
+    @Test
+    void asksBeforeLeavingALocalVolumeBehind() {
+        var move = move(scene(withVolumeOn("local")));
+
+        assertThat(cautions(move))
+                .containsExactly("The device data (web) does not move with the instance.");
+        assertThat(move.isNoticed()).isTrue();
+        assertThat(move.obstacles()).isEmpty();
+    }
+
+    @Test
+    void namesDisksBeforeOtherDevices() {
+        var guest =
+                Guest.running("web")
+                        .device("card", "type=gpu")
+                        .device("logs", "type=disk", "source=/srv/logs", "path=/logs");
+
+        assertThat(cautions(move(scene(guest))))
+                .containsExactly(
+                        "The devices logs (web), card (web) do not move with their instances.");
+    }
+
+    @Test
+    void doubtsAVolumeOnAnUnknownPool() {
+        assertThat(cautions(move(scene(withVolumeOn("other")))))
+                .containsExactly("The device data (web) may not move with the instance.");
+    }
+
+    @Test
+    void saysNothingOfASharedVolume() {
+        assertThat(move(scene(withVolumeOn("shared"))).cautions()).isEmpty();
+    }
+
+    @Test
+    void saysNothingOfADependentVolume() {
+        var guest =
+                Guest.stopped("web")
+                        .device("data", "type=disk", "pool=local", "source=data", "dependent=true");
+
+        assertThat(move(scene(guest)).cautions()).isEmpty();
+    }
+
+    @Test
+    void saysNothingInARescue() {
+        var guest = withVolumeOn("local").device("root", "type=disk", "pool=shared", "path=/");
+        var rescue = move(scene(guest).status("Offline", "m1"));
+
+        assertThat(rescue.isDestructive()).isTrue();
+        assertThat(rescue.cautions()).isEmpty();
+    }
+
+    @Test
+    void saysNothingInAnUndo() {
+        var guest = withVolumeOn("local");
+        var undo =
+                move(scene(guest))
+                        .followUp()
+                        .orElseThrow()
+                        .change()
+                        .apply(scene(guest.on("m2")).image());
+
+        assertThat(undo.isEmpty()).isFalse();
+        assertThat(undo.cautions()).isEmpty();
+    }
+}
