@@ -231,7 +231,7 @@ class EvacuationIT {
     void isBrokenOffWithoutHarmWhenTheMajorityIsLost() {
         launch("stops", "cluster.evacuate=stop");
         guests.create("big", "m3");
-        guests.load("m3", "big", 32);
+        guests.load("m3", "big", 256);
         cluster.client("start", "big");
 
         try (var m3 = ServerClient.open(ClientSettings.unix(cluster.socket("m3")))) {

@@ -15,6 +15,8 @@ import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.Test;
 @RealContainers
 class MovesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /// Takes several seconds even on a fast machine, since progress is reported once a second.
+    private static final int LONG_MOVE_MIB = 256;
 
     private final PileusCluster cluster;
     private final Guests guests;
@@ -249,9 +254,9 @@ class MovesIT {
     }
 
     @Test
-    void isWholeOnOneMemberWhicheverOfBothDies() {
+    void isWholeOnOneMemberWhicheverOfBothDies() throws IOException {
         guests.create("c1", "m1");
-        guests.load("m1", "c1", 32);
+        guests.load("m1", "c1", LONG_MOVE_MIB);
         var files = Guests.census(guests.folder("m1", "c1"));
 
         cluster.launch("runs", "m2");
@@ -275,8 +280,10 @@ class MovesIT {
         cluster.startDaemon("m1");
         assertWholeOn("m1", files);
 
+        Files.delete(guests.rootfs("m1", "c1").resolve("big"));
+        var rest = Guests.census(guests.folder("m1", "c1"));
         cluster.client("move", "c1", "--target", "m3");
-        assertWholeOn("m3", files);
+        assertWholeOn("m3", rest);
         cluster.client("start", "c1");
         assertThat(guests.list()).containsExactly("c1,RUNNING,m3", "runs,RUNNING,m2");
     }
@@ -284,7 +291,7 @@ class MovesIT {
     @Test
     void aHungTargetKeepsNoInstance() throws Exception {
         guests.create("c1", "m1");
-        guests.load("m1", "c1", 32);
+        guests.load("m1", "c1", LONG_MOVE_MIB);
         var files = Guests.census(guests.folder("m1", "c1"));
 
         var move = begun("m1", "m2");
