@@ -278,10 +278,14 @@ public final class FileCalls {
     private boolean replace(String path, RequestBody content, Entry present) {
         var temporary =
                 path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
-        if (!present.type().equals("file") || !createIfAllowed(temporary, present)) {
+        // Sets the owner last: in a directory like /tmp, `fs.protected_regular` keeps even root
+        // from
+        // writing to another user's file through this API.
+        var entry = ownedByRoot("file", present.mode());
+        if (!present.type().equals("file") || !createIfAllowed(temporary, entry)) {
             return false;
         }
-        fill(temporary, content, present);
+        fill(temporary, content, entry);
         boolean renamed = false;
         try {
             renamed = sftp(socket -> new SftpClient(socket).replace(path, temporary));

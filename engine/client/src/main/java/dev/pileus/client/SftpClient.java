@@ -16,6 +16,7 @@ final class SftpClient {
     private static final int VERSION = 3;
     private static final int FXP_INIT = 1;
     private static final int FXP_LSTAT = 7;
+    private static final int FXP_SETSTAT = 9;
     private static final int FXP_STATUS = 101;
     private static final int FXP_EXTENDED = 200;
     private static final int FX_OK = 0;
@@ -26,6 +27,7 @@ final class SftpClient {
     private static final int S_IFREG = 0100000;
     private static final int SETUID_SETGID = 06000;
     private static final int LONGEST_PACKET = 1 << 16;
+    private static final byte[] NOTHING = {};
 
     private final Socket socket;
 
@@ -45,19 +47,27 @@ final class SftpClient {
         }
     }
 
-    /// Renames a file atomically over a regular file.
+    /// Gives a file of root the owner of a regular file, and renames it atomically over that one.
     ///
-    /// @return false, with nothing changed, if the target is a mount point
+    /// @return false, with the target unchanged, if the target is a mount point
     /// @throws RefusedException also if it has mode bits that Incus and LXD cannot set
     boolean replace(String target, String replacement) throws IOException {
         try {
-            exchange(FXP_INIT, VERSION);
-            int mode = mode(target);
+            exchange(FXP_INIT, VERSION, NOTHING);
+            var old = attributes(target);
+            int mode = old.mode();
             if ((mode & S_IFMT) != S_IFREG) {
                 throw new RefusedException(target + " is not a regular file");
             }
             if ((mode & SETUID_SETGID) != 0) {
                 throw new RefusedException(target + " would lose its setuid or setgid bit");
+            }
+            if (old.owner() != 0) {
+                var owner =
+                        ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                                .putInt(ATTR_UIDGID)
+                                .putLong(old.owner());
+                request(FXP_SETSTAT, owner.array(), replacement);
             }
             return rename(replacement, target);
         } catch (BufferUnderflowException truncated) {
@@ -69,8 +79,8 @@ final class SftpClient {
     /// REST API reports as files too.
     boolean isRegularFile(String path) throws IOException {
         try {
-            exchange(FXP_INIT, VERSION);
-            return (mode(path) & S_IFMT) == S_IFREG;
+            exchange(FXP_INIT, VERSION, NOTHING);
+            return (attributes(path).mode() & S_IFMT) == S_IFREG;
         } catch (BufferUnderflowException truncated) {
             throw new IOException("Truncated SFTP packet", truncated);
         }
@@ -78,7 +88,7 @@ final class SftpClient {
 
     private boolean rename(String from, String to) throws IOException {
         try {
-            request(FXP_EXTENDED, "posix-rename@openssh.com", from, to);
+            request(FXP_EXTENDED, NOTHING, "posix-rename@openssh.com", from, to);
             return true;
         } catch (RefusedException refusal) {
             if (String.valueOf(refusal.getMessage()).contains("resource busy")) {
@@ -88,20 +98,24 @@ final class SftpClient {
         }
     }
 
-    private int mode(String path) throws IOException {
-        var attributes = request(FXP_LSTAT, path);
-        int present = attributes.getInt();
-        for (int earlier : new int[] {ATTR_SIZE, ATTR_UIDGID}) {
-            if ((present & earlier) != 0) {
-                attributes.getLong();
-            }
+    /// The attributes of a file; 0 for those that the server leaves out.
+    ///
+    /// @param owner the user ID in the upper half and the group ID in the lower, as on the wire
+    private record Attributes(long owner, int mode) {}
+
+    private Attributes attributes(String path) throws IOException {
+        var reply = request(FXP_LSTAT, NOTHING, path);
+        int present = reply.getInt();
+        if ((present & ATTR_SIZE) != 0) {
+            reply.getLong();
         }
-        return (present & ATTR_PERMISSIONS) == 0 ? 0 : attributes.getInt();
+        long owner = (present & ATTR_UIDGID) == 0 ? 0 : reply.getLong();
+        return new Attributes(owner, (present & ATTR_PERMISSIONS) == 0 ? 0 : reply.getInt());
     }
 
     /// Sends a request and returns the reply, positioned after its request ID or success status.
-    private ByteBuffer request(int type, String... fields) throws IOException {
-        var reply = exchange(type, 0, fields);
+    private ByteBuffer request(int type, byte[] tail, String... fields) throws IOException {
+        var reply = exchange(type, 0, tail, fields);
         boolean isStatus = reply.get() == FXP_STATUS;
         reply.getInt();
         if (isStatus && reply.getInt() != FX_OK) {
@@ -115,7 +129,9 @@ final class SftpClient {
     /// Sends one SFTP packet with string fields, and returns the reply packet.
     ///
     /// @param id the request ID; the protocol version in the initial packet
-    private ByteBuffer exchange(int type, int id, String... fields) throws IOException {
+    /// @param tail the bytes that follow the fields
+    private ByteBuffer exchange(int type, int id, byte[] tail, String... fields)
+            throws IOException {
         var bytes = new ByteArrayOutputStream();
         var out = new DataOutputStream(bytes);
         out.writeInt(0); // for the length: a second write would wait for the ACK of the first
@@ -126,6 +142,7 @@ final class SftpClient {
             out.writeInt(text.length);
             out.write(text);
         }
+        out.write(tail);
         var packet = bytes.toByteArray();
         ByteBuffer.wrap(packet).putInt(packet.length - Integer.BYTES);
         socket.getOutputStream().write(packet);
