@@ -121,6 +121,7 @@ class ExportsIT {
         window.type("#schedule-when", "@monthly");
         window.type("#schedule-expiry", "1y");
         window.click("#wizard-next");
+        window.awaitNotice("Saved the snapshot schedule of data.");
         window.awaitSaid("Snapshots: Monthly");
         window.dismissNotices();
         window.photograph("schedule-volume");

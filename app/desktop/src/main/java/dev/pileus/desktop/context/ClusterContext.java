@@ -16,7 +16,10 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +68,14 @@ public record ClusterContext(
     /// Registers an action until the connection ends.
     public void offer(Action action) {
         shell.actions().add(action, lifetime);
+    }
+
+    /// Returns why actions on custom volumes are disabled while a plan is changing them: a copy or
+    /// an export would miss those changes. Empty otherwise.
+    public Optional<Phrase> whyVolumesAreBusy(Entity volumes) {
+        return plans().isChanging(volumes)
+                ? Optional.of(Phrase.of("definitions.volumes.busy"))
+                : Optional.empty();
     }
 
     /// Opens a wizard that changes the cluster; shows a notice instead if the connection is

@@ -17,7 +17,6 @@ import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -116,7 +115,7 @@ final class VolumeSelection {
                                 MaterialDesignD.DATABASE_OUTLINE,
                                 entity -> entity.equals(CONSOLE) && isPossible(kind),
                                 _ -> ask(kind))
-                        .unless(_ -> busy(context, subject()));
+                        .unless(_ -> context.whyVolumesAreBusy(subject()));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
 
@@ -128,14 +127,6 @@ final class VolumeSelection {
 
     private List<StorageVolume> selected() {
         return ticked.stream().flatMap(volume -> volumes.find(volume).stream()).toList();
-    }
-
-    /// Returns why actions on the volumes are disabled while a plan is changing them: a copy would
-    /// miss those changes. Empty otherwise.
-    static Optional<Phrase> busy(ClusterContext context, Entity volumes) {
-        return context.plans().isChanging(volumes)
-                ? Optional.of(Phrase.of("definitions.volumes.busy"))
-                : Optional.empty();
     }
 
     private void ask(Kind kind) {

@@ -107,7 +107,7 @@ final class VolumeTab {
                                                                 context.image()))
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
-                        .unless(entity -> VolumeSelection.busy(context, entity));
+                        .unless(context::whyVolumesAreBusy);
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
 

@@ -35,16 +35,17 @@ public record ExportActions(
                                         instance(entity).filter(Instance::isUp).isPresent())));
         context.offer(
                 Action.of(
-                        "volume.export",
-                        Phrase.of("exports.do.export"),
-                        MaterialDesignE.EXPORT,
-                        entity -> canExport() && volumes.apply(entity).isPresent(),
-                        entity ->
-                                export(
-                                        entity,
-                                        volumes.apply(entity)
-                                                .filter(one -> !one.usedBy().isEmpty())
-                                                .isPresent())));
+                                "volume.export",
+                                Phrase.of("exports.do.export"),
+                                MaterialDesignE.EXPORT,
+                                entity -> canExport() && volumes.apply(entity).isPresent(),
+                                entity ->
+                                        export(
+                                                entity,
+                                                volumes.apply(entity)
+                                                        .filter(one -> !one.usedBy().isEmpty())
+                                                        .isPresent()))
+                        .unless(context::whyVolumesAreBusy));
         context.offer(
                 Action.of(
                         "instance.import",

@@ -47,11 +47,12 @@ public record ScheduleActions(
                                         : Optional.of(Phrase.of("schedule.silent"))));
         context.offer(
                 Action.of(
-                        "volume.schedule",
-                        Phrase.of("schedule.do"),
-                        MaterialDesignC.CALENDAR_CLOCK,
-                        entity -> volumes.apply(entity).isPresent(),
-                        entity -> editVolume((Entity.Volume) entity)));
+                                "volume.schedule",
+                                Phrase.of("schedule.do"),
+                                MaterialDesignC.CALENDAR_CLOCK,
+                                entity -> volumes.apply(entity).isPresent(),
+                                entity -> editVolume((Entity.Volume) entity))
+                        .unless(context::whyVolumesAreBusy));
     }
 
     /// Returns an instance's snapshot settings; empty while its member does not answer, since Incus
