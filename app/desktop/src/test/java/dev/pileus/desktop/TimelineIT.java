@@ -62,15 +62,16 @@ class TimelineIT {
             var first = timeline(window).next(Instant.EPOCH).orElseThrow();
             Desktop.act(window.node("#timeline-slider")::requestFocus);
             var title = messages.moments().secondOf(first);
+            // the evacuation may begin within the second that the title shows
             await("the first moment")
                     .atMost(TIMEOUT)
                     .until(() -> {
                         window.robot().type(KeyCode.LEFT);
                         return text(window, "#timeline-title").contains(title)
-                                && text(window, "#timeline-since").contains("c1 moved");
+                                && text(window, "#timeline-since").contains("c1 moved")
+                                && !window.shows(".tray-card");
                     });
             assertThat(text(window, "#timeline-since")).contains("m3 evacuated", "c2 created");
-            assertThat(window.shows(".tray-card")).isFalse();
 
             window.click("#timeline-compare");
             window.awaitSaid("c1 moved from m3 to ");
