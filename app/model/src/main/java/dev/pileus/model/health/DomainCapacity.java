@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -91,8 +92,17 @@ public record DomainCapacity(
                                 Phrase.of(
                                         "health.room.quorumUnknown",
                                         DoubtTexts.of(Doubt.aboutQuorum(image))))
-                        : estimate.without(Set.copyOf(names)),
+                        : withHostServices(estimate.without(Set.copyOf(names)), image),
                 members.stream().anyMatch(MemberImage::hasManagedCeph));
+    }
+
+    /// Makes a fit unknown if the instances may lose their storage or network with the domain.
+    private static Headroom withHostServices(Headroom room, ClusterImage image) {
+        var doubts = HostService.doubts(image);
+        return room instanceof Headroom.Fits && !doubts.isEmpty()
+                ? new Headroom.Unknown(
+                        new Phrase.Joined(" ", List.of(room.detail(), DoubtTexts.of(doubts))))
+                : room;
     }
 
     /// Returns the share of the memory in use, 0 to 1; empty while unknown.

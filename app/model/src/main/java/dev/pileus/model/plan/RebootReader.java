@@ -5,6 +5,8 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
+import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.internal.RollingLock;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -60,11 +62,19 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             return answer(Answer.WAIT, grounds);
         }
         var answer = instances(grounds);
-        var ceph = Doubt.aboutCeph(image, List.of(name));
-        if (answer == Answer.NO || ceph.isEmpty()) {
+        if (answer == Answer.NO) {
             return answer(answer, grounds);
         }
-        grounds.addFirst(new Ground.Uncertain(List.of(ceph.get())));
+        if (RollingLock.in(image).isPresent()) {
+            grounds.addFirst(RollingLock.GROUND);
+            return answer(Answer.WAIT, grounds);
+        }
+        var unasked = new ArrayList<>(HostService.doubts(image));
+        Doubt.aboutCeph(image, List.of(name)).ifPresent(unasked::addFirst);
+        if (unasked.isEmpty()) {
+            return answer(answer, grounds);
+        }
+        grounds.addFirst(new Ground.Uncertain(unasked));
         return answer(Answer.UNKNOWN, grounds);
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
+import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -32,7 +33,8 @@ public sealed interface MemberRequest extends ChangeRequest {
                     EvacuationPlan.of(image, member, mode, context.remote()),
                     context.commands(image),
                     "",
-                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent());
+                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent()
+                            || HostService.inUse(image).contains(HostService.CEPH));
         }
 
         @Override

@@ -1,11 +1,13 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -38,6 +40,11 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         }
         if (job.reboots()) {
             reboots(texts);
+        }
+        var unasked = HostService.doubts(image);
+        if (!unasked.isEmpty()) {
+            var why = DoubtTexts.of(unasked);
+            texts.add(turns.isEmpty() ? why : Phrase.of("status.service.run", why));
         }
         if (request.members().contains(socketMember)) {
             texts.add(Phrase.of("rollingrun.caution.socket", socketMember));

@@ -146,7 +146,8 @@ record RunContext(
     /// Adds the preconditions for members that are about to be evacuated, or to run a command
     /// without evacuation.
     Gates beforeTurn(Gates gates, List<String> turn) {
-        return ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
+        ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
+        return HostServiceGate.confirmed(gates, turn);
     }
 
     CephGates ceph() {

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Profile;
-import dev.pileus.api.Project;
+import dev.pileus.model.plan.internal.RollingLock;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param since the start of the run; empty if the profile does not say
 public record RunMarker(String run, String holder, Optional<Instant> since) {
     /// The name of the profile that serves as the lock.
-    public static final String PROFILE = "pileus-rolling-maintenance";
+    public static final String PROFILE = RollingLock.PROFILE;
 
     private static final String RUN = "user.pileus.run";
     private static final String HOLDER = "user.pileus.holder";
@@ -27,11 +27,7 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
 
     /// Finds the marker among the profiles of the cached cluster state, without asking a server.
     public static Optional<RunMarker> in(ClusterImage image) {
-        return image.definitions().profiles().stream()
-                .filter(profile -> profile.name().equals(PROFILE))
-                .filter(profile -> profile.project().equals(Project.DEFAULT))
-                .findFirst()
-                .map(RunMarker::of);
+        return RollingLock.in(image).map(RunMarker::of);
     }
 
     static RunMarker of(Profile profile) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.status;
 
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -32,7 +33,10 @@ public final class DoubtTexts {
             case Doubt.Unprobed(var member) -> Phrase.of("status.doubt.unprobed", member);
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
-            case Doubt.Unread(var part) -> Phrase.of("status.doubt.unread", name(part.part()));
+            case Doubt.Unread(var part) ->
+                    HostService.of(doubt)
+                            .map(HostService::text)
+                            .orElseGet(() -> Phrase.of("status.doubt.unread", name(part.part())));
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));
             case Doubt.InstanceStates(var instances) ->

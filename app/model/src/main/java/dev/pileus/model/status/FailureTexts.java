@@ -3,6 +3,7 @@ package dev.pileus.model.status;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -93,6 +94,6 @@ public final class FailureTexts {
     private static boolean hidesInstances(Doubt doubt) {
         return doubt instanceof Doubt.Restricted
                 || doubt instanceof Doubt.Pending
-                || doubt instanceof Doubt.Unread;
+                || (doubt instanceof Doubt.Unread && HostService.of(doubt).isEmpty());
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
 import dev.pileus.api.Operation;
+import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
@@ -50,6 +51,7 @@ public final class Scene {
     private final Map<String, String> otherLeaders = new HashMap<>();
     private final Set<UnreadPart.Part> pending = new HashSet<>();
     private final List<Network> networks = new ArrayList<>();
+    private final List<Profile> profiles = new ArrayList<>();
     private final List<Project> projects = new ArrayList<>();
 
     private Scene(Software software) {
@@ -206,8 +208,19 @@ public final class Scene {
         return this;
     }
 
+    public Scene profile(String name) {
+        profiles.add(
+                Json.mapper()
+                        .convertValue(Map.of("name", name, "project", "default"), Profile.class));
+        return this;
+    }
+
     public Scene pool(String name, String driver) {
-        pools.add(new StoragePool(Map.of(), "", name, driver, List.of(), "Created", List.of()));
+        return pool(name, driver, Map.of());
+    }
+
+    public Scene pool(String name, String driver, Map<String, String> config) {
+        pools.add(new StoragePool(config, "", name, driver, List.of(), "Created", List.of()));
         return this;
     }
 
@@ -272,7 +285,7 @@ public final class Scene {
                 List.of(),
                 certificates,
                 unread,
-                new ClusterDefinitions(pools, networks, images, holders, List.of(), projects),
+                new ClusterDefinitions(pools, networks, images, holders, profiles, projects),
                 pending);
     }
 

@@ -1,0 +1,110 @@
+package dev.pileus.model.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.SafeToReboot.Answer;
+import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.rolling.RunMarker;
+import dev.pileus.model.status.FailureTexts;
+import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class HostServiceTest {
+    private final Scene scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4");
+    private final Messages messages = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+    private SafeToReboot verdict() {
+        return SafeToReboot.of(scene.image(), "m4");
+    }
+
+    private void assertUnknown(String words) {
+        assertThat(verdict().answer()).isEqualTo(Answer.UNKNOWN);
+        assertThat(RebootWords.grounds(verdict(), messages)).contains(words);
+        var impact = FailureImpact.of(scene.image(), List.of("m4"));
+        assertThat(FailureTexts.tone(impact)).isEqualTo(Tone.CAUTION);
+        assertThat(messages.text(FailureTexts.of(impact))).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ceph,Ceph may",
+        "cephfs,Ceph may",
+        "cephobject,Ceph may",
+        "linstor,A pool",
+        "future,A pool"
+    })
+    void aPoolThatIsNotLocalGivesUnknown(String driver, String words) {
+        scene.pool("p", driver);
+        assertUnknown(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ovn,OVN was not asked", "future,A network"})
+    void aNetworkThatIsNotLocalGivesUnknown(String type, String words) {
+        scene.network("n", type);
+        assertUnknown(words);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POOLS", "NETWORKS"})
+    void anUnreadListMayHideAService(Part part) {
+        scene.unread(part, "timeout");
+        assertUnknown("could not be read");
+    }
+
+    @Test
+    void theStatementCoversOnlyItsPool() {
+        scene.pool("local", "zfs")
+                .network("br", "bridge")
+                .pool("far", "ceph", Map.of(HostService.ELSEWHERE, "true"));
+        assertThat(verdict().answer()).isEqualTo(Answer.NOW);
+        scene.pool("near", "ceph");
+        assertUnknown("user.pileus.elsewhere=true");
+    }
+
+    @Test
+    void aSecondCephIsNotTheManagedOne() {
+        new FakeCeph("m1", "m2", "m3").mark(scene).pool("ours", "ceph");
+        assertThat(verdict().answer()).isEqualTo(Answer.NOW);
+        scene.pool("theirs", "ceph", Map.of("ceph.cluster_name", "other"));
+        assertUnknown("Ceph may");
+    }
+
+    @Test
+    void anEvacuationDoesNotSuggestThatAForeignCephCanSpareTheHost() {
+        var plan =
+                new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
+                        .plan(scene.pool("p", "ceph").image(), PlanningContext.of(""));
+        assertThat(plan.verdicts())
+                .extracting(Remark::headline)
+                .contains(Phrase.of("plan.result.ceph", "m4"));
+    }
+
+    @Test
+    void aLostQuorumStaysANo() {
+        scene.pool("p", "ceph").silent("m2");
+        assertThat(SafeToReboot.of(scene.image(), "m3").answer()).isEqualTo(Answer.NO);
+    }
+
+    @Test
+    void noMemberIsSafeDuringARollingMaintenance() {
+        scene.profile(RunMarker.PROFILE);
+        assertThat(verdict().answer()).isEqualTo(Answer.WAIT);
+        assertThat(RebootWords.grounds(verdict(), messages))
+                .startsWith("A rolling maintenance is in progress");
+    }
+}
