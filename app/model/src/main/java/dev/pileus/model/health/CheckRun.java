@@ -32,6 +32,7 @@ final class CheckRun {
     private final CheckCode code;
     private final ClusterImage image;
     private final HealthSurvey survey;
+    private final UnavailableNames unavailable;
     private final Instant now;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
@@ -41,10 +42,16 @@ final class CheckRun {
 
     private Optional<Phrase> exemption = Optional.empty();
 
-    CheckRun(CheckCode code, ClusterImage image, HealthSurvey survey, Instant now) {
+    CheckRun(
+            CheckCode code,
+            ClusterImage image,
+            HealthSurvey survey,
+            UnavailableNames unavailable,
+            Instant now) {
         this.code = code;
         this.image = image;
         this.survey = survey;
+        this.unavailable = unavailable;
         this.now = now;
     }
 
@@ -54,6 +61,10 @@ final class CheckRun {
 
     HealthSurvey survey() {
         return survey;
+    }
+
+    UnavailableNames unavailable() {
+        return unavailable;
     }
 
     Instant now() {

@@ -6,7 +6,11 @@ import dev.pileus.api.Warning;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Finds storage pools and networks that are not completely created, or that a member cannot start.
 final class HalfCreatedCheck implements HealthCheck {
@@ -17,29 +21,66 @@ final class HalfCreatedCheck implements HealthCheck {
         }
         boolean seesWarnings = run.hasAdministrator() && run.has(Part.WARNINGS);
         var definitions = run.image().definitions();
+        var pools = new LinkedHashMap<Entity, String>();
         if (run.has(Part.POOLS)) {
-            var warnings =
-                    seesWarnings ? run.warnings("Storage pool unavailable") : List.<Warning>of();
             definitions
                     .pools()
-                    .forEach(pool ->
-                            judge(
-                                    run,
-                                    new Entity.StoragePool(pool.name()),
-                                    pool.status(),
-                                    warnings));
+                    .forEach(one -> pools.put(new Entity.StoragePool(one.name()), one.status()));
+            judgeAll(
+                    run,
+                    "pool",
+                    pools,
+                    seesWarnings ? run.warnings(UnavailableNames.POOL_WARNING) : List.of());
         }
+        var networks = new LinkedHashMap<Entity, String>();
         if (run.has(Part.NETWORKS)) {
-            var warnings = seesWarnings ? run.warnings("Network unavailable") : List.<Warning>of();
             definitions
                     .networks()
-                    .forEach(network ->
-                            judge(
-                                    run,
-                                    new Entity.Network(network.project(), network.name()),
-                                    network.status(),
-                                    warnings));
+                    .forEach(one ->
+                            networks.put(
+                                    new Entity.Network(one.project(), one.name()), one.status()));
+            judgeAll(
+                    run,
+                    "network",
+                    networks,
+                    seesWarnings ? run.warnings(UnavailableNames.NETWORK_WARNING) : List.of());
         }
+    }
+
+    private static void judgeAll(
+            CheckRun run, String kind, Map<Entity, String> statuses, List<Warning> warnings) {
+        statuses.forEach((entity, status) -> judge(run, entity, status, warnings));
+        warnings.stream()
+                .filter(one -> statuses.keySet().stream().noneMatch(entity -> isAbout(one, entity)))
+                .collect(
+                        Collectors.groupingBy(Warning::location, TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(ofMember -> reportUnattributed(run, kind, ofMember));
+    }
+
+    /// Reports one member's warnings that name no known pool or network. The subject leaves out the
+    /// surveyed names, so that mutes and rolling maintenance see one finding with or without them.
+    private static void reportUnattributed(CheckRun run, String kind, List<Warning> warnings) {
+        var first = warnings.getFirst();
+        var member =
+                run.image().members().isEmpty()
+                        ? run.image().server().environment().serverName()
+                        : first.location();
+        var names = run.unavailable().of(first);
+        run.found(
+                Severity.ERROR,
+                kind + "@" + member,
+                warnings.size(),
+                names.isEmpty()
+                        ? Phrase.of("health.unavailable.unnamed." + kind)
+                        : Phrase.of("health.unavailable." + kind, CheckRun.names(names)),
+                Phrase.of("health.half.on", member, first.lastMessage()),
+                Remedy.open(
+                        Phrase.of(
+                                names.isEmpty()
+                                        ? "health.unavailable.unnamed.advice"
+                                        : "health.unavailable.advice"),
+                        Remedy.Page.WARNINGS));
     }
 
     /// Reports a pool or network that is not `Created` or has "unavailable" warnings. Its status

@@ -58,18 +58,24 @@ public final class HealthChecks {
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
         var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
-        return evaluate(image, survey.with(ceph), time.instant());
+        var unavailable = new Surveyor(api, MEMBER_TIMEOUT, time).unavailable(image);
+        return evaluate(image, survey.with(ceph), unavailable, time.instant());
     }
 
     /// Runs the health checks on data that has already been read, without asking a server. Takes
     /// time linear in members and instances.
     public static HealthReport evaluate(ClusterImage image, HealthSurvey survey, Instant now) {
+        return evaluate(image, survey, UnavailableNames.NONE, now);
+    }
+
+    static HealthReport evaluate(
+            ClusterImage image, HealthSurvey survey, UnavailableNames unavailable, Instant now) {
         var findings = new ArrayList<Finding>();
         var unchecked = new ArrayList<HealthReport.Skipped>();
         var passed = new ArrayList<CheckCode>();
         var notApplicable = new ArrayList<HealthReport.Skipped>();
         for (var code : CheckCode.values()) {
-            var run = new CheckRun(code, image, survey, now);
+            var run = new CheckRun(code, image, survey, unavailable, now);
             checkFor(code).run(run);
             findings.addAll(run.findings());
             run.gap().ifPresent(reason -> unchecked.add(new HealthReport.Skipped(code, reason)));

@@ -1,5 +1,6 @@
 package dev.pileus.model.health;
 
+import dev.pileus.api.Warning;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -37,6 +38,7 @@ public final class HealthWatch implements AutoCloseable {
 
     private static final Duration CEPH_INTERVAL = Duration.ofSeconds(30);
 
+    private final Surveyor surveyor;
     private final RollingSurvey rolling;
     private final Function<ClusterImage, CephSurvey> cephSource;
     private final MuteBook mutes;
@@ -55,6 +57,10 @@ public final class HealthWatch implements AutoCloseable {
     private volatile HealthSurvey survey = HealthSurvey.NONE;
     private volatile CephSurvey ceph = new CephSurvey.Unasked();
     private volatile boolean surveyed;
+    private volatile UnavailableNames unavailable = UnavailableNames.NONE;
+
+    /// The warnings for which `unavailable` was read. Only the survey's thread uses them.
+    private List<Warning> surveyedWarnings = List.of();
 
     /// The latest outcome of the continuous health checks: none yet, a report, or a failure.
     public sealed interface State {
@@ -74,13 +80,14 @@ public final class HealthWatch implements AutoCloseable {
     }
 
     private HealthWatch(
-            RollingSurvey.Source source,
+            Surveyor surveyor,
             Function<ClusterImage, CephSurvey> cephSource,
             ClusterImage first,
             MuteBook mutes,
             InstantSource time,
             Consumer<State> listener) {
-        this.rolling = new RollingSurvey(source);
+        this.surveyor = surveyor;
+        this.rolling = new RollingSurvey(surveyor);
         this.cephSource = cephSource;
         this.image = first;
         this.mutes = mutes;
@@ -206,8 +213,10 @@ public final class HealthWatch implements AutoCloseable {
         }
         if (outdated.getAndSet(false)) {
             rolling.outdate();
+            surveyedWarnings = List.of();
         }
         try {
+            askUnavailable(now);
             boolean more = rolling.round(now, time.instant());
             var newest = rolling.survey();
             boolean news = !surveyed || !newest.equals(survey);
@@ -223,6 +232,15 @@ public final class HealthWatch implements AutoCloseable {
         }
     }
 
+    private void askUnavailable(ClusterImage now) throws InterruptedException {
+        var warnings = UnavailableNames.unnamed(now.warnings());
+        if (!warnings.equals(surveyedWarnings)) {
+            unavailable = surveyor.unavailable(now);
+            surveyedWarnings = warnings;
+            evaluation.ask();
+        }
+    }
+
     private static boolean isPending(ClusterImage image) {
         return image.pending().stream().anyMatch(HealthChecks.PARTS::contains);
     }
@@ -234,7 +252,10 @@ public final class HealthWatch implements AutoCloseable {
                         || (!isPending(now) && (surveyed || !now.isRead()));
         State state;
         try {
-            var report = mutes.apply(HealthChecks.evaluate(now, survey.with(ceph), time.instant()));
+            var report =
+                    mutes.apply(
+                            HealthChecks.evaluate(
+                                    now, survey.with(ceph), unavailable, time.instant()));
             state = new State.Checked(report, settled, mutes.notice());
         } catch (RuntimeException failure) {
             LOG.error("The health checks failed", failure);

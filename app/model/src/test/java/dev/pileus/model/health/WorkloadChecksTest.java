@@ -5,6 +5,8 @@ import static dev.pileus.model.health.HealthScene.said;
 import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Json;
+import dev.pileus.api.Warning;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.api.StatusCode;
@@ -126,6 +128,42 @@ class WorkloadChecksTest {
         cluster.scene.unread(Part.NETWORKS, "timeout");
         assertThat(cluster.outcome(code))
                 .isEqualTo("error pool:default, error pool:new, unchecked");
+    }
+
+    @Test
+    void reportsAnUnavailableNetworkThatTheWarningDoesNotName() {
+        // Recorded from Incus 7.0 in the scenario of UnavailableNetworkIT.
+        var recorded =
+                """
+                {
+                  "count": 1,
+                  "entity_url": "",
+                  "first_seen_at": "2026-12-28T00:39:55.200434646Z",
+                  "last_message": "Failed starting: Parent interface \\"hl19102m2\\" not found",
+                  "last_seen_at": "2026-12-28T00:39:55.200434646Z",
+                  "location": "m2",
+                  "project": "default",
+                  "severity": "high",
+                  "status": "new",
+                  "type": "Network unavailable",
+                  "uuid": "de975157-3a4e-4ef1-84ab-1a65280cff5c"
+                }
+                """;
+        cluster.warnings.add(Json.mapper().readValue(recorded, Warning.class));
+        assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error network@m2");
+        assertThat(said(cluster.finding(CheckCode.HALF_CREATED).message())).startsWith("A network is unavailable. It does not start on m2: ");
+    }
+
+    @Test
+    void noCheckPassesWithAWarningThatItCannotAttribute() {
+        cluster.warn("Storage pool unavailable", "resolved", "m1", "");
+        cluster.warn("Storage pool unavailable", "new", "m2", "");
+        cluster.warn("Storage pool unavailable", "new", "m3", "/1.0/storage-pools/unknown");
+        cluster.warn("Failed to autostart instance", "new", "m1", "");
+        cluster.warn("Time skew detected between leader and local", "new", "gone", "");
+        assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error pool@m2, error pool@m3");
+        assertThat(cluster.outcome(CheckCode.AUTOSTART_FAILED)).isEqualTo("warning u3");
+        assertThat(cluster.outcome(CheckCode.CLOCK_SKEW)).isEqualTo("warning gone");
     }
 
     @Test
