@@ -20,7 +20,13 @@ final class PoolFullCheck implements HealthCheck {
             return;
         }
         var members = HealthSurvey.subjects(run.image());
-        for (var pool : run.image().definitions().pools()) {
+        var all = run.image().definitions().pools();
+        // Incus and LXD always report zeros as the usage of a cephobject pool.
+        var pools = all.stream().filter(one -> !one.driver().equals("cephobject")).toList();
+        if (pools.isEmpty() && !all.isEmpty()) {
+            run.doesNotApply(Phrase.of("health.exempt.objectPools"));
+        }
+        for (var pool : pools) {
             if (!pool.status().equals(StoragePool.CREATED)) {
                 continue;
             }

@@ -115,6 +115,14 @@ class WorkloadChecksTest {
     }
 
     @Test
+    void poolFullLeavesOutObjectPools() {
+        cluster.pools.add(HealthScene.pool("s3", "cephobject", "Created"));
+        assertThat(cluster.outcome(CheckCode.POOL_FULL)).isEqualTo("passed");
+        cluster.pools.removeFirst();
+        assertThat(cluster.outcome(CheckCode.POOL_FULL)).isEqualTo("does not apply");
+    }
+
+    @Test
     void halfCreated() {
         var code = CheckCode.HALF_CREATED;
         assertThat(cluster.outcome(code)).isEqualTo("passed");
