@@ -5,11 +5,11 @@ import static dev.pileus.model.health.HealthScene.said;
 import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Json;
-import dev.pileus.api.Warning;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.api.Network;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.Warning;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.InstanceRequest;
@@ -81,6 +81,38 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("note cold");
         assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code))
                 .isEqualTo("unchecked");
+    }
+
+    @Test
+    void vmNotLiveNamesTheDevicesThatConflictWithStatefulMigration() {
+        cluster.pools.add(HealthScene.pool("remote", "ceph", "Created"));
+        cluster.networks.add(
+                new Network(
+                        Map.of(), "", "fast", "sriov", List.of(), true, "Created", List.of(),
+                        "default"));
+        cluster.scene.add(
+                Guest.running("vm")
+                        .vm()
+                        .device("card", "type=gpu")
+                        .device("eth1", "type=nic", "network=fast")
+                        .device("eth2", "type=nic", "nictype=bridged", "parent=br0")
+                        .device("host", "type=disk", "source=/srv", "path=/srv")
+                        .device("init", "type=disk", "source=cloud-init:config")
+                        .device("local", "type=disk", "pool=default", "source=data")
+                        .device("shared", "type=disk", "pool=remote", "source=data"));
+        assertThat(said(cluster.finding(CheckCode.VM_NOT_LIVE).remedy().advice()))
+                .endsWith(": card, eth1, host, local.");
+    }
+
+    @Test
+    void aTpmConflictsWithStatefulMigrationOnlyOnLxd() {
+        var lxd = new HealthScene(Software.LXD_6_9, "m1", "m2", "m3");
+        var machine = Guest.running("vm").vm().device("chip", "type=tpm");
+        lxd.scene.add(machine);
+        cluster.scene.add(machine);
+        assertThat(said(lxd.finding(CheckCode.VM_NOT_LIVE).remedy().advice())).endsWith(": chip.");
+        assertThat(said(cluster.finding(CheckCode.VM_NOT_LIVE).remedy().advice()))
+                .contains("set migration.stateful=true");
     }
 
     @Test
@@ -159,7 +191,8 @@ class WorkloadChecksTest {
                 """;
         cluster.warnings.add(Json.mapper().readValue(recorded, Warning.class));
         assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error network@m2");
-        assertThat(said(cluster.finding(CheckCode.HALF_CREATED).message())).startsWith("A network is unavailable. It does not start on m2: ");
+        assertThat(said(cluster.finding(CheckCode.HALF_CREATED).message()))
+                .startsWith("A network is unavailable. It does not start on m2: ");
     }
 
     @Test
@@ -169,7 +202,8 @@ class WorkloadChecksTest {
         cluster.warn("Storage pool unavailable", "new", "m3", "/1.0/storage-pools/unknown");
         cluster.warn("Failed to autostart instance", "new", "m1", "");
         cluster.warn("Time skew detected between leader and local", "new", "gone", "");
-        assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error pool@m2, error pool@m3");
+        assertThat(cluster.outcome(CheckCode.HALF_CREATED))
+                .isEqualTo("error pool@m2, error pool@m3");
         assertThat(cluster.outcome(CheckCode.AUTOSTART_FAILED)).isEqualTo("warning u3");
         assertThat(cluster.outcome(CheckCode.CLOCK_SKEW)).isEqualTo("warning gone");
     }
