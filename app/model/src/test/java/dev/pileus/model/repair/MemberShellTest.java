@@ -62,6 +62,25 @@ class MemberShellTest {
         assertThat(process.waitFor()).isEqualTo(7);
     }
 
+    @Test
+    void sendsAScriptToSshWithoutDoubleQuotes() throws Exception {
+        var text = "\"1  $two\" * 'it' \\c \\0101 100%s!\n\t日本";
+        var argument =
+                MemberShell.sshArgument(
+                        "cat <<'END'\n"
+                                + text
+                                + "\nEND\ncat; words='a /de[v]'; printf '<%s>' $words; exit 7");
+        var input = Files.writeString(folder.resolve("input"), "input");
+
+        var process =
+                new ProcessBuilder("sh", "-c", argument).redirectInput(input.toFile()).start();
+
+        assertThat(argument).matches("[ -~]+").doesNotContain("\"");
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo(text + "\ninput<a></dev>");
+        assertThat(process.waitFor()).isEqualTo(7);
+    }
+
     private static boolean isRoot() throws IOException {
         return Files.getOwner(Path.of("/proc/self")).getName().equals("root");
     }
