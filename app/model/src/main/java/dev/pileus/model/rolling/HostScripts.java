@@ -54,6 +54,16 @@ final class HostScripts {
                 .formatted(Templates.quoted(file), command);
     }
 
+    /// Returns the script that reports like a job, with code 0 only if the file ends as a dump
+    /// does.
+    static String verifyBackup(String file) {
+        return """
+        if tail -n 3 %1$s | grep -q 'COMMIT;'; then echo %2$sended 0
+        else echo %2$sended 1; echo 'No complete SQL dump in' %1$s; fi\
+        """
+                .formatted(Templates.quoted(file), MARK);
+    }
+
     /// Returns the script that reads the boot id twice and prints it only if both readings match,
     /// since output that varies by itself would falsely prove a reboot.
     static String bootId(String command) {

@@ -119,7 +119,21 @@ final class ShellHosts implements HostRunner {
         return report(job, HostScripts.report(jobFolder(job)));
     }
 
+    /// Returns a job's state. A backup has succeeded only if a second script finds its file.
     private JobState report(HostJob job, String script) {
+        var state = readState(job, script);
+        if (job.step() != Step.BACKUP || !hasSucceeded(state)) {
+            return state;
+        }
+        var file = readState(job, HostScripts.verifyBackup(backupFile(job.run(), job.member())));
+        return hasSucceeded(file) ? state : file;
+    }
+
+    private static boolean hasSucceeded(JobState state) {
+        return state instanceof JobState.Ended(var code, _) && code == 0;
+    }
+
+    private JobState readState(HostJob job, String script) {
         return switch (run(job.run().request(), job.member(), script)) {
             case Reply.Fine(var output) -> parse(output);
             case Reply.Trouble(var why) -> new JobState.Unreachable(why);

@@ -191,4 +191,16 @@ class ShellHostsTest {
         assertThat(new ShellHosts(_ -> hanging, patience).identify(request(""), member("m1")))
                 .isEqualTo(new Reply.Trouble(Phrase.of("rollingrun.host.hangs", patience)));
     }
+
+    @Test
+    void failsABackupWhoseFileIsMissing() throws IOException {
+        var job = job(Step.BACKUP, "echo 'CREATE TABLE x; COMMIT;'", "m1");
+        var file = ShellHosts.backupFile(job.run(), job.member());
+        end(job);
+
+        Files.delete(Path.of(file));
+
+        assertThat(hosts.poll(job))
+                .isEqualTo(new JobState.Ended(1, "No complete SQL dump in " + file));
+    }
 }
