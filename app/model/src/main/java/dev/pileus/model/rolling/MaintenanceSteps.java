@@ -6,10 +6,14 @@ import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +26,16 @@ import org.slf4j.LoggerFactory;
 /// the console, it follows the operation that was already begun.
 final class MaintenanceSteps implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceSteps.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(15);
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private final RunContext context;
 
     /// The evacuation or restore that this console has started, kept until its end is recorded.
     private Optional<Future<Outcome>> own = Optional.empty();
+
+    /// When the current restore was first refused because the member was still starting.
+    private Optional<Instant> startingSince = Optional.empty();
 
     MaintenanceSteps(RunContext context) {
         this.context = context;
@@ -144,6 +153,9 @@ final class MaintenanceSteps implements AutoCloseable {
             var text = Phrase.of("rollingrun.gate.running", Names.of(step), name);
             return await(step, name, Gate.open(Gate.Kind.MEMBER, text), context.limits().command());
         }
+        if (step == Step.RESTORE && failure.filter(MaintenanceSteps::isStillStarting).isPresent()) {
+            return retryRestore(member, failure.orElseThrow());
+        }
         if (failure.isPresent()) {
             return end(step, member, StepState.Status.FAILED, failure.get());
         }
@@ -153,6 +165,28 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         // Retries the step, with its preconditions: it was never sent, or failed unobserved.
         return context.advance(draft -> draft.step(name, step, StepState::again));
+    }
+
+    /// Recognizes LXD's refusal to restore a member whose pools or networks are not up. Only its
+    /// text tells it from other refusals.
+    private static boolean isStillStarting(Phrase failure) {
+        return ENGLISH.text(failure).contains("started yet");
+    }
+
+    /// Repeats a refused restore at intervals, and fails it after the time limit of a reboot.
+    private boolean retryRestore(MemberRun member, Phrase refusal) {
+        var now = context.now();
+        var since = startingSince.orElse(now);
+        startingSince = Optional.of(since);
+        var limit = context.limits().reboot();
+        if (!now.isBefore(since.plus(limit))) {
+            return end(Step.RESTORE, member, StepState.Status.FAILED, refusal);
+        }
+        if (now.isBefore(member.state(Step.RESTORE).began().orElse(since).plus(RETRY_INTERVAL))) {
+            return await(Step.RESTORE, member.name(), Gate.open(Gate.Kind.MEMBER, refusal), limit);
+        }
+        return context.advance(
+                draft -> draft.step(member.name(), Step.RESTORE, StepState::withdrawn));
     }
 
     private boolean await(Step step, String name, Gate gate, Duration limit) {
@@ -168,6 +202,7 @@ final class MaintenanceSteps implements AutoCloseable {
     }
 
     private boolean end(Step step, MemberRun member, StepState.Status status, Phrase note) {
+        startingSince = Optional.empty();
         context.advance(draft ->
                 draft.step(member.name(), step, state -> state.end(status, context.now(), note)));
         close();

@@ -52,6 +52,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     Consumer<Scene> extras = _ -> {};
     Optional<RunMarker> marker = Optional.empty();
     ConnectionMark mark = ConnectionMark.NONE;
+    Optional<String> restoreRefusal = Optional.empty();
     boolean tellsUptime = true;
     String leader = "m1";
     FakeCeph ceph = new FakeCeph();
@@ -205,6 +206,11 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         boolean leaves = plan.plan() instanceof EvacuationPlan;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
         plans.add(plan);
+        if (!leaves && restoreRefusal.isPresent()) {
+            var refusal = new Remark(Tone.DANGER, Phrase.verbatim(restoreRefusal.get()));
+            return CompletableFuture.completedFuture(
+                    new Outcome(false, List.of(refusal), Map.of(), Optional.empty()));
+        }
         expect(
                 leaves != evacuated.contains(member) && !down.contains(member),
                 "wrong state of " + member);
