@@ -3,6 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.repair.internal.SavedCommands;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
@@ -67,6 +68,9 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
                         last.map(RollingRequest::access)
                                 .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
                         last.map(RollingRequest::commands)
+                                .map(saved ->
+                                        SavedCommands.withCurrentDefaults(
+                                                saved, image.server().product()))
                                 .orElseGet(() -> HostCommands.usual(image.server().product())));
         watch(job.typed());
         watch(hosts.typed());

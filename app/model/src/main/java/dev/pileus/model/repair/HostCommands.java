@@ -9,7 +9,8 @@ import java.util.List;
 /// @param stateDirectory holds the member's database; identifies the host, and keeps the backup and
 ///   the output of commands in its folder `pileus-rolling`
 /// @param backup prints an SQL dump of the cluster's database; blank for no backup
-/// @param download fetches packages without installing them; blank to leave that step out
+/// @param download fetches packages without installing them, or checks that they can be installed;
+///   blank to leave that step out
 /// @param update installs the packages and restarts the daemon
 /// @param bootId prints a text that changes with each boot, and only then
 /// @param command the administrator's own, for a run that executes one
@@ -23,11 +24,20 @@ public record HostCommands(
         String command) {
     private static final String REBOOT = "systemctl reboot";
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
+
+    /// Waits for dpkg's lock, and keeps needrestart from restarting Ceph or OVN on all hosts at
+    /// once.
     private static final String APT =
-            "DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Options::=--force-confold ";
-    private static final String APT_DOWNLOAD =
-            "apt-get update && apt-get -y --download-only --with-new-pkgs upgrade";
-    private static final String APT_UPDATE = APT + "--with-new-pkgs upgrade";
+            "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -y"
+                    + " -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold ";
+
+    /// Fails if snapd would refuse a refresh: during another change, or while `lxc` runs.
+    private static final String SNAP_CHECK =
+            "changes=$(LC_ALL=C snap changes lxd) || exit;"
+                    + " if echo \"$changes\" | grep -E '^[0-9]+ +(Do|Doing|Undo|Undoing|Wait|Abort) ';"
+                    + " then exit 1; fi;"
+                    + " if cat /proc/[0-9]*/cgroup 2> /dev/null | grep 'snap[.]lxd[.]lxc[.-]';"
+                    + " then echo 'An lxc command is running'; exit 1; fi";
 
     /// The default maintenance commands for one package format of a product.
     ///
@@ -38,16 +48,21 @@ public record HostCommands(
     public static List<Preset> presets(Product product) {
         var directory = AdminCommands.usual(product).stateDirectory();
         return switch (product) {
-            case INCUS, UNKNOWN -> List.of(apt(directory, "incus admin sql global .dump"));
+            case INCUS, UNKNOWN ->
+                    List.of(
+                            apt(
+                                    "incus",
+                                    directory,
+                                    "INCUS_REMOTE=local incus admin sql global .dump"));
             case LXD ->
                     List.of(
                             preset(
                                     "snap",
                                     directory,
                                     "/snap/bin/lxd sql global .dump",
-                                    "",
+                                    SNAP_CHECK,
                                     "snap refresh lxd --cohort=+"),
-                            apt("/var/lib/lxd", "lxd sql global .dump"));
+                            apt("lxd", "/var/lib/lxd", "lxd sql global .dump"));
             case PILEUS ->
                     List.of(
                             preset(
@@ -64,8 +79,16 @@ public record HostCommands(
         return presets(product).getFirst().commands();
     }
 
-    private static Preset apt(String directory, String backup) {
-        return preset("apt", directory, backup, APT_DOWNLOAD, APT_UPDATE);
+    /// Upgrades only the daemon's installed packages, since all hosts do so together and in
+    /// service.
+    private static Preset apt(String daemon, String directory, String backup) {
+        var install = "install --only-upgrade --no-remove '^" + daemon + "(-.*)?$'";
+        return preset(
+                "apt",
+                directory,
+                backup,
+                "apt-get update && " + APT + "--download-only " + install,
+                APT + install);
     }
 
     private static Preset preset(
