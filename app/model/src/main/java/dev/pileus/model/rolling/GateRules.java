@@ -38,6 +38,9 @@ final class GateRules {
     /// backup.
     Gates beforePreparation() {
         return ifReadable(() -> {
+            RequestCheck.missingShell(
+                            gates.request(), survey.image().server().environment().osName())
+                    .ifPresent(why -> gates.add(Gate.open(Gate.Kind.CLUSTER, why)));
             quorum(List.of());
             if (gates.request().job().updates()) {
                 allReady();

@@ -1,5 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.Product;
+import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
@@ -8,6 +10,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +62,23 @@ final class RequestCheck {
                 .findFirst()
                 .ifPresent(same -> add(problems, "rollingrun.obstacle.sameHost", same, _ -> true));
         return problems.stream().map(problem -> new Remark(Tone.DANGER, problem)).toList();
+    }
+
+    /// Returns the obstacle if the servers run IncusOS, which has no shell, and the request would
+    /// reach a host or show a default command.
+    static Optional<Phrase> missingShell(RollingRequest request, String osName) {
+        if (!osName.replace(" ", "").equalsIgnoreCase("IncusOS")) {
+            return Optional.empty();
+        }
+        var defaults = HostCommands.usual(Product.INCUS);
+        var commands = request.commands();
+        boolean needsShell =
+                !request.members().stream().allMatch(request::isByHand)
+                        || (request.job().reboots() && commands.reboot().equals(defaults.reboot()))
+                        || (request.job().updates() && commands.update().equals(defaults.update()));
+        return needsShell
+                ? Optional.of(Phrase.of("rollingrun.obstacle.incusOs"))
+                : Optional.empty();
     }
 
     /// Returns the access method, SSH destination and state directory, which together identify a
