@@ -50,4 +50,7 @@ interface HostRunner {
     JobState start(HostJob job);
 
     JobState poll(HostJob job);
+
+    /// Runs a script that changes nothing, and returns its output.
+    Reply run(RollingRequest request, MemberRun member, String script);
 }

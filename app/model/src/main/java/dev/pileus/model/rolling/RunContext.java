@@ -140,14 +140,15 @@ record RunContext(
         var acting = Names.ofMembers(members);
         var gates =
                 new GateRules(gates(), run.members()).beforeAction(acting, Names.ofMembers(turn));
-        return ceph().setNoout(ceph().mayStop(gates, Names.ofMembers(turn)), acting);
+        ceph().mayStop(gates, Names.ofMembers(turn));
+        return ceph().setNoout(new HostServiceGate(run, hosts).mayStop(gates, acting), acting);
     }
 
     /// Adds the preconditions for members that are about to be evacuated, or to run a command
     /// without evacuation.
     Gates beforeTurn(Gates gates, List<String> turn) {
         ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
-        return HostServiceGate.confirmed(gates, turn);
+        return new HostServiceGate(run(), hosts).mayStop(gates, turn);
     }
 
     CephGates ceph() {

@@ -163,7 +163,8 @@ final class ShellHosts implements HostRunner {
         return plain.substring(Math.max(0, plain.length() - 1500));
     }
 
-    private Reply run(RollingRequest request, MemberRun member, String script) {
+    @Override
+    public Reply run(RollingRequest request, MemberRun member, String script) {
         var host = request.access().of(member.name());
         var destination =
                 host.way() == Way.THIS_COMPUTER

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -55,6 +56,8 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     Optional<String> restoreRefusal = Optional.empty();
     boolean tellsUptime = true;
     String leader = "m1";
+    BiFunction<String, String, Reply> scripts =
+            (_, _) -> new Reply.Trouble(Phrase.verbatim("not found"));
     FakeCeph ceph = new FakeCeph();
 
     private final Map<String, Instant> booted = new HashMap<>();
@@ -107,6 +110,11 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     @Override
     public Instant instant() {
         return now;
+    }
+
+    @Override
+    public Reply run(RollingRequest request, MemberRun member, String script) {
+        return scripts.apply(member.name(), script);
     }
 
     private boolean isHalfUpdated() {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A storage or network service that may run on the members' hosts, and that the console does not
-/// ask. While one is in use, no member is known to be safe to take down.
+/// A storage or network service that may run on the members' hosts, and whose state the REST API
+/// does not show. Until it is asked, no member is known to be safe to take down.
 public enum HostService {
     /// A Ceph that Pileus has not set up.
     CEPH(Part.POOLS, "status.service.ceph"),
@@ -44,13 +44,13 @@ public enum HostService {
     public static Set<HostService> inUse(ClusterImage image) {
         var services = EnumSet.noneOf(HostService.class);
         for (var pool : image.definitions().pools()) {
-            if (LOCAL_DRIVERS.contains(pool.driver())
-                    || "true".equals(pool.config().get(ELSEWHERE))) {
+            if (LOCAL_DRIVERS.contains(pool.driver()) || isElsewhere(pool)) {
                 continue;
             }
             if (!CEPH_DRIVERS.contains(pool.driver())) {
                 services.add(OTHER_STORAGE);
-            } else if (!isManaged(pool, image)) {
+            } else if (!inDefaultCeph(pool)
+                    || image.members().stream().noneMatch(MemberImage::hasManagedCeph)) {
                 services.add(CEPH);
             }
         }
@@ -62,14 +62,24 @@ public enum HostService {
         return services;
     }
 
-    /// Returns whether a Ceph pool lies in the Ceph that Pileus has set up, which has the default
-    /// cluster name and no object gateway.
-    private static boolean isManaged(StoragePool pool, ClusterImage image) {
+    /// Returns whether the daemons of the Ceph with the default name serve all Ceph pools that are
+    /// not stated to be elsewhere, so that its answer covers them.
+    public static boolean usesOnlyDefaultCeph(ClusterImage image) {
+        return image.definitions().pools().stream()
+                .filter(pool -> CEPH_DRIVERS.contains(pool.driver()) && !isElsewhere(pool))
+                .allMatch(HostService::inDefaultCeph);
+    }
+
+    /// False for a pool behind an object gateway, which has no `ok-to-stop`.
+    private static boolean inDefaultCeph(StoragePool pool) {
         return !pool.driver().equals("cephobject")
                 && pool.config()
                         .getOrDefault(pool.driver() + ".cluster_name", "ceph")
-                        .equals("ceph")
-                && image.members().stream().anyMatch(MemberImage::hasManagedCeph);
+                        .equals("ceph");
+    }
+
+    private static boolean isElsewhere(StoragePool pool) {
+        return "true".equals(pool.config().get(ELSEWHERE));
     }
 
     /// Returns one doubt for each service in use, and for a list of pools or networks that is not
