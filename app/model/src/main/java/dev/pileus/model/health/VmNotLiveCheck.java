@@ -3,7 +3,6 @@ package dev.pileus.model.health;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
-import dev.pileus.api.Product;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -37,7 +36,7 @@ final class VmNotLiveCheck implements HealthCheck {
     private static boolean conflicts(CheckRun run, Instance machine, Map<String, String> device) {
         return switch (device.getOrDefault("type", "")) {
             case "gpu", "pci", "usb", "infiniband" -> true;
-            case "tpm" -> run.image().server().product() == Product.LXD;
+            case "tpm" -> !run.image().capabilities().migratesTpmState();
             case "nic" -> isPassedThrough(run, machine, device);
             case "disk" -> isLocal(run, device);
             default -> false;

@@ -44,6 +44,11 @@ public final class Capabilities {
                 .orElseGet(pool::isShared);
     }
 
+    /// Returns whether a virtual machine with a TPM starts with `migration.stateful`.
+    public boolean migratesTpmState() {
+        return server.product() != Product.LXD;
+    }
+
     /// Returns the names of the storage drivers that work on the answering member.
     public List<String> storageDrivers() {
         return server.environment().storageSupportedDrivers().stream()
