@@ -54,23 +54,24 @@ public final class Measurement {
     private final ObservableValue<ClusterImage> image;
     private final Runnable refresh;
     private final Scene scene;
-    private final SliderSteps slider;
+    private final Runnable lastStep;
     private final Consumer<String> failed;
     private final Deque<Phase> phases = new ArrayDeque<>();
 
-    private Measurement(ConsoleDriver.Session session) {
+    private Measurement(ConsoleDriver.Session session, boolean slider) {
         this.shell = session.shell();
         this.image = session.image();
         this.refresh = session.refresh();
         this.scene = session.scene();
-        this.slider = new SliderSteps(session);
+        this.lastStep = slider ? new SliderSteps(session)::run : session.finished();
         this.failed = session.failed();
     }
 
     /// Starts the console and runs the benchmark.
     ///
-    /// Usage: `Measurement CONSOLE_OPTION...`
+    /// Usage: `Measurement [--no-slider] CONSOLE_OPTION...`. The slider needs a gapless history.
     public static void main(String[] arguments) {
+        boolean slider = arguments.length == 0 || !arguments[0].equals("--no-slider");
         var driver =
                 new ConsoleDriver() {
                     @Override
@@ -80,10 +81,10 @@ public final class Measurement {
 
                     @Override
                     public void loaded(Session session) {
-                        new Measurement(session).start();
+                        new Measurement(session, slider).start();
                     }
                 };
-        ConsoleMain.drive(driver, arguments);
+        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, slider ? 0 : 1, arguments.length));
     }
 
     /// A simulated user interaction that lasts many frames.
@@ -247,7 +248,7 @@ public final class Measurement {
                 () -> {
                     say("reading all again", uptime() - began, "ms");
                     memory();
-                    FxThread.later(slider::run);
+                    FxThread.later(lastStep);
                 });
         refresh.run();
     }

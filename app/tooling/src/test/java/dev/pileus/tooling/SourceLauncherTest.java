@@ -26,7 +26,7 @@ class SourceLauncherTest {
     @CsvSource({
         "--connect lab --tour out, built Tour out --connect lab",
         "--tour=out --connect=lab, built Tour out --connect lab",
-        "--measure --connect lab, built Measurement --connect lab",
+        "--measure --connect lab, built Measurement --no-slider --connect lab",
         "--sandbox --tour out, built Tour out --socket-from-stdin",
         "--connect lab --shot a.png, ConsoleMain --connect lab --shot a.png"
     })
