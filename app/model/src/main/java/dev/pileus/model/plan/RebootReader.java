@@ -71,6 +71,10 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         }
         var unasked = new ArrayList<>(HostService.doubts(image));
         Doubt.aboutCeph(image, List.of(name)).ifPresent(unasked::addFirst);
+        // The profiles hold the lock of a rolling maintenance.
+        Doubt.about(image, Part.PROFILES)
+                .filter(Doubt.Unread.class::isInstance)
+                .ifPresent(unasked::add);
         if (unasked.isEmpty()) {
             return answer(answer, grounds);
         }

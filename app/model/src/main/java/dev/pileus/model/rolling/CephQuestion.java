@@ -19,6 +19,9 @@ record CephQuestion(String member, Function<String, Reply> shell) {
     /// The exit codes with which `ok-to-stop` refuses: EAGAIN and EBUSY.
     private static final Set<Integer> REFUSALS = Set.of(11, 16);
 
+    /// The exit code of `timeout`. The client hangs while the monitors have no quorum.
+    private static final int TIMED_OUT = 124;
+
     private static final Pattern ANSWER =
             Pattern.compile(
                     "^pileus-ceph (\\d{1,3}) (\\S+)(.*)^pileus-ceph end",
@@ -31,7 +34,7 @@ record CephQuestion(String member, Function<String, Reply> shell) {
     Gate ask() {
         var nodes = ceph("node ls --format json 2> /dev/null");
         if (nodes.exitCode() != 0) {
-            return unknown(nodes.failure());
+            return failed(nodes);
         }
         var questions = questions(nodes);
         if (questions.isEmpty()) {
@@ -44,6 +47,9 @@ record CephQuestion(String member, Function<String, Reply> shell) {
                 return Gate.open(
                         Gate.Kind.CEPH,
                         Phrase.of("rollingrun.gate.ceph.needs", member, answer.output()));
+            }
+            if (answer.exitCode() == TIMED_OUT) {
+                return failed(answer);
             }
             if (answer.exitCode() != 0) {
                 gate = unknown(answer.failure());
@@ -79,6 +85,12 @@ record CephQuestion(String member, Function<String, Reply> shell) {
 
     private static String shortName(String host) {
         return host.replaceFirst("\\..*", "");
+    }
+
+    /// Counts a Ceph that does not answer as a refusal, and any other failure as unknown.
+    private static Gate failed(Result result) {
+        var gate = unknown(result.failure());
+        return result.exitCode() == TIMED_OUT ? Gate.open(Gate.Kind.CEPH, gate.text()) : gate;
     }
 
     private static Gate unknown(Phrase why) {

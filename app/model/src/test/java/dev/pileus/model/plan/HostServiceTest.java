@@ -95,6 +95,12 @@ class HostServiceTest {
     }
 
     @Test
+    void unreadProfilesMayHideARun() {
+        scene.unread(Part.PROFILES, "timeout");
+        assertThat(verdict().answer()).isEqualTo(Answer.UNKNOWN);
+    }
+
+    @Test
     void aLostQuorumStaysANo() {
         scene.pool("p", "ceph").silent("m2");
         assertThat(SafeToReboot.of(scene.image(), "m3").answer()).isEqualTo(Answer.NO);

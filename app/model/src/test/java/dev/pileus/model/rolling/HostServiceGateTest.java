@@ -89,6 +89,19 @@ class HostServiceGateTest {
     }
 
     @Test
+    void aConfirmationDoesNotCoverACephThatHangsLater() {
+        ceph(() -> false);
+        cluster.extras = scene -> scene.pool("objects", "cephobject");
+        var console = new FakeConsole(cluster, request);
+        console.answer(Choice.APPROVE);
+        console.until(_ -> !cluster.done(Step.EVACUATE).isEmpty());
+        cluster.scripts = (host, _) -> reply(124, host, "");
+        assertThat(console.reason()).contains("Ceph could not be asked");
+        assertThat(console.paused().choices()).doesNotContain(Choice.APPROVE);
+        assertThat(cluster.done(Step.REBOOT)).isEmpty();
+    }
+
+    @Test
     void aHostThatCephDoesNotListIsNoYes() {
         ceph(() -> false);
         assertThat(
