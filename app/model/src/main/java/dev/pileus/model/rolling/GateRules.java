@@ -39,7 +39,9 @@ final class GateRules {
     Gates beforePreparation() {
         return ifReadable(() -> {
             RequestCheck.missingShell(
-                            gates.request(), survey.image().server().environment().osName())
+                            gates.request(),
+                            survey.image().server().product(),
+                            survey.image().server().environment().osName())
                     .ifPresent(why -> gates.add(Gate.open(Gate.Kind.CLUSTER, why)));
             quorum(List.of());
             if (gates.request().job().updates()) {

@@ -66,11 +66,11 @@ final class RequestCheck {
 
     /// Returns the obstacle if the servers run IncusOS, which has no shell, and the request would
     /// reach a host or show a default command.
-    static Optional<Phrase> missingShell(RollingRequest request, String osName) {
+    static Optional<Phrase> missingShell(RollingRequest request, Product product, String osName) {
         if (!osName.replace(" ", "").equalsIgnoreCase("IncusOS")) {
             return Optional.empty();
         }
-        var defaults = HostCommands.usual(Product.INCUS);
+        var defaults = HostCommands.usual(product);
         var commands = request.commands();
         boolean needsShell =
                 !request.members().stream().allMatch(request::isByHand)

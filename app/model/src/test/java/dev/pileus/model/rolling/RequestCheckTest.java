@@ -11,7 +11,7 @@ class RequestCheckTest {
     void refusesShellCommandsOnIncusOs() {
         var request = RollingRequest.of(RollingRequest.Job.REBOOT, List.of("m1"), Product.INCUS);
 
-        assertThat(RequestCheck.missingShell(request, "IncusOS")).isPresent();
-        assertThat(RequestCheck.missingShell(request, "Debian GNU/Linux")).isEmpty();
+        assertThat(RequestCheck.missingShell(request, Product.INCUS, "IncusOS")).isPresent();
+        assertThat(RequestCheck.missingShell(request, Product.INCUS, "Debian GNU/Linux")).isEmpty();
     }
 }
