@@ -42,7 +42,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
 
     /// Derives each instance's stage from the progress text of the member's operation and from the
     /// instance's state. Servers start on instances in order but may handle several at once, so an
-    /// earlier instance that should move counts as done only when it has left its member.
+    /// earlier instance counts as done only when it has moved, started or stopped as planned.
     public static PlanProgress of(Plan plan, ClusterImage image) {
         var present = present(plan.member(), image);
         var goals = Goal.of(plan);
@@ -62,16 +62,26 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
                             && Optional.ofNullable(instances.get(goal.key()))
                                     .filter(goal::isMetBy)
                                     .isPresent();
-            boolean underway =
-                    !goal.isRightPlace(goal.from())
-                            && Optional.ofNullable(instances.get(goal.key()))
-                                    .filter(one -> one.location().equals(goal.from()))
-                                    .isPresent();
-            var begun = underway ? Stage.MOVING : Stage.DONE;
+            var begun =
+                    Optional.ofNullable(instances.get(goal.key()))
+                            .map(one -> begun(goal, one))
+                            .orElse(Stage.MOVING);
             var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
             stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
         }
         return new PlanProgress(stages);
+    }
+
+    /// Returns the stage of an instance that the server has begun to process.
+    private static Stage begun(Goal goal, Instance instance) {
+        if (!goal.isRightPlace(goal.from()) && instance.location().equals(goal.from())) {
+            return Stage.MOVING;
+        }
+        return switch (goal.power()) {
+            case UP -> instance.isUp() ? Stage.DONE : Stage.STARTING;
+            case DOWN -> instance.isUp() ? Stage.STOPPING : Stage.DONE;
+            case ANY -> Stage.DONE;
+        };
     }
 
     /// Returns the number of instances that the server has finished processing.

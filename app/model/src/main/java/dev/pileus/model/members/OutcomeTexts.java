@@ -5,6 +5,8 @@ import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.InstanceForecast;
+import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -91,7 +93,9 @@ final class OutcomeTexts {
             case Ending.Failed(var request, var words) ->
                     new Remark(
                             Tone.DANGER,
-                            Phrase.of(key(result, "failed"), member, result.handled()),
+                            result.isChecked()
+                                    ? Phrase.of(key(result, "failed"), member, changed(result))
+                                    : Phrase.of(key(result, "failedUnchecked"), member),
                             Phrase.of("plan.result.words", member, request, words));
             case Ending.NotBegun(var request, var endpoint, var failure) ->
                     new Remark(
@@ -108,6 +112,30 @@ final class OutcomeTexts {
                             Tone.CAUTION,
                             Phrase.of("plan.result.unseen", member),
                             Phrase.of("plan.result.unseen.detail", request));
+        };
+    }
+
+    /// Counts the instances that an evacuation moved or stopped, or that a restore brought back,
+    /// whether or not they ended as planned.
+    private static long changed(PlanResult result) {
+        return result.instances().stream()
+                .filter(one -> one.verdict() != InstanceResult.Verdict.GONE)
+                .filter(one -> isChanged(result.plan(), one))
+                .count();
+    }
+
+    private static boolean isChanged(Plan plan, InstanceResult one) {
+        boolean here = one.location().equals(plan.member());
+        return switch (plan) {
+            case EvacuationPlan evacuation ->
+                    !here
+                            || (!one.running()
+                                    && evacuation
+                                            .forecast(one.instance())
+                                            .filter(InstanceForecast::running)
+                                            .isPresent());
+            case RestorePlan restore ->
+                    here && (one.running() || !restore.starting().contains(one.instance()));
         };
     }
 

@@ -22,10 +22,10 @@ class PlanProgressTest {
     @CsvSource(
             quoteCharacter = '\'',
             value = {
-                "Stopping \"b\" in project \"default\", DONE, STOPPING",
-                "Migrating \"b\" in project \"default\" to \"m2\", DONE, MOVING",
-                "'Migrating \"b\" in project \"default\" to \"m2\": rootfs: 42%', DONE, MOVING",
-                "Starting \"b\" in project \"default\", DONE, STARTING",
+                "Stopping \"b\" in project \"default\", STARTING, STOPPING",
+                "Migrating \"b\" in project \"default\" to \"m2\", STARTING, MOVING",
+                "'Migrating \"b\" in project \"default\" to \"m2\": rootfs: 42%', STARTING, MOVING",
+                "Starting \"b\" in project \"default\", STARTING, STARTING",
                 "Stopping \"b\" in project \"other\", WAITING, WAITING",
                 "Something else, WAITING, WAITING",
             })
@@ -38,6 +38,17 @@ class PlanProgressTest {
                         Map.entry(key("a"), first),
                         Map.entry(key("b"), second),
                         Map.entry(key("c"), Stage.WAITING));
+    }
+
+    @Test
+    void anEarlierInstanceIsDoneOnceItRunsEvenOnAnotherTarget() {
+        var image =
+                scene().running("m3", "a")
+                        .running("m1", "b", "c")
+                        .evacuating("m1", "Stopping \"b\" in project \"default\"")
+                        .image();
+
+        assertThat(PlanProgress.of(PLAN, image).stages()).containsEntry(key("a"), Stage.DONE);
     }
 
     /// Large members handle several instances at once.
