@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.health.internal.MemoryEstimate;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.InstancePrediction;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +27,6 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,9 +34,6 @@ import java.util.stream.Stream;
 /// use on a member is divided among its running instances that can move. None is assumed to need
 /// more than its `limits.memory`; a virtual machine needs its full limit. Not thread-safe.
 final class HeadroomEstimate {
-    private static final long MACHINE_DEFAULT = 1L << 30;
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(?:([kKMGTP])(i?))?B?");
-
     private final ClusterImage image;
     private final Map<String, List<Instance>> instances;
     private final EligibleMembers eligible;
@@ -119,22 +115,12 @@ final class HeadroomEstimate {
         return place(demands, leaving, staying);
     }
 
-    /// Estimates the memory that each moving instance of a member needs, and adds it to `demands`.
-    /// Instances without a memory limit split `used` minus the sum of all limits. Since a limit may
-    /// be far from reached, each of them counts at least `used` divided by the number of moving
-    /// instances.
     private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving, long used) {
-        long unlimited = moving.stream().filter(one -> limit(one).isEmpty()).count();
-        long limits = moving.stream().mapToLong(one -> limit(one).orElse(0)).sum();
-        double scale = limits > used ? (double) used / limits : 1;
-        long rest =
-                unlimited == 0 ? 0 : Math.max((used - limits) / unlimited, used / moving.size());
+        var sizes = MemoryEstimate.of(moving, used);
         for (var instance : moving) {
             var demand = demands.computeIfAbsent(eligible.needs(instance), _ -> new Demand());
-            var limit = limit(instance);
             demand.instances.add(instance);
-            double share = instance.isVirtualMachine() ? 1 : scale;
-            demand.sizes.add(limit.isPresent() ? (long) (limit.getAsLong() * share) : rest);
+            demand.sizes.add(sizes.applyAsLong(instance));
         }
     }
 
@@ -232,26 +218,5 @@ final class HeadroomEstimate {
 
     private static Headroom untold(List<String> members) {
         return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(members)));
-    }
-
-    /// Returns `limits.memory` in bytes, or 1 GiB for a virtual machine without it; empty for a
-    /// container without it, or if it is a percentage.
-    private static OptionalLong limit(Instance instance) {
-        var text = instance.setting("limits.memory");
-        if (text.isEmpty()) {
-            return instance.isVirtualMachine()
-                    ? OptionalLong.of(MACHINE_DEFAULT)
-                    : OptionalLong.empty();
-        }
-        var size = SIZE.matcher(text);
-        if (!size.matches()) {
-            return OptionalLong.empty();
-        }
-        int power =
-                size.group(2) == null
-                        ? 0
-                        : "KMGTP".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
-        double unit = Math.pow("i".equals(size.group(3)) ? 1024 : 1000, power);
-        return OptionalLong.of((long) Math.min(Long.parseLong(size.group(1)) * unit, 0x1p48));
     }
 }

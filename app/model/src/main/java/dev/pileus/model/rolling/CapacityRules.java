@@ -158,27 +158,45 @@ final class CapacityRules {
     }
 
     /// Returns a memory warning unless the instances of the leaving members are known to fit on the
-    /// other members; empty also if nothing migrates.
+    /// members that would receive them; empty also if nothing migrates.
     static Optional<Warning> memory(
             ClusterImage image, RollingRequest request, List<String> leaving) {
         if (!migrates(request) || image.members().size() == 1) {
             return Optional.empty();
         }
         var room = Headroom.of(image, leaving);
-        if (room.fits()) {
-            return Optional.empty();
+        if (!room.fits()) {
+            return memoryWarning(leaving, room.getClass(), room.detail());
         }
-        var kind = room.getClass().getSimpleName();
+        var targets = new TargetMemory(image, request.mode(), leaving);
+        var overfull = targets.overfull();
+        if (!overfull.isEmpty()) {
+            return memoryWarning(
+                    leaving,
+                    Headroom.Lacks.class,
+                    Phrase.of("plan.memory.overfull", Names.of(overfull)));
+        }
+        var unreported = targets.unreported();
+        return unreported.isEmpty()
+                ? Optional.empty()
+                : memoryWarning(
+                        leaving,
+                        Headroom.Unknown.class,
+                        Phrase.of("health.room.untold", Names.of(unreported)));
+    }
+
+    private static Optional<Warning> memoryWarning(
+            List<String> leaving, Class<? extends Headroom> kind, Phrase detail) {
         return Optional.of(
                 new Warning(
                         new Remark(
                                 Tone.CAUTION,
                                 Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
-                                room.detail()),
+                                detail),
                         leaving.stream()
-                                .map(name -> "memory " + kind + " " + name)
+                                .map(name -> "memory " + kind.getSimpleName() + " " + name)
                                 .collect(Collectors.toSet()),
-                        room instanceof Headroom.Unknown));
+                        kind == Headroom.Unknown.class));
     }
 
     static boolean migrates(RollingRequest request) {
