@@ -296,7 +296,7 @@ public final class ClientSource implements ClusterSource {
 
     /// Returns a client with this timeout and without failover: a timeout may be caused by the
     /// target member, and another endpoint would not help then.
-    private ServerApi withoutFailover(Duration timeout) {
+    ServerApi withoutFailover(Duration timeout) {
         return api.only(api.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
     }
 

@@ -6,6 +6,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Warning;
 import dev.pileus.model.store.ClusterUpdate.Change;
+import dev.pileus.model.store.internal.Observations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.function.Function;
 /// @param link whether the connection changed
 /// @param server whether the server information or the cluster information changed
 /// @param members includes members of which only the load changed
-/// @param unread whether the pending or unreadable parts, or their errors, changed
+/// @param unread whether the pending or unreadable parts, their errors, or further evidence for
+///   verdicts changed
 /// @param definitions whether a storage pool, network, image, profile or project changed
 public record ClusterDelta(
         boolean link,
@@ -44,7 +46,8 @@ public record ClusterDelta(
                 Changes.between(
                         before.certificates(), after.certificates(), Certificate::fingerprint),
                 !before.unread().equals(after.unread())
-                        || !before.pending().equals(after.pending()),
+                        || !before.pending().equals(after.pending())
+                        || !Observations.of(before).equals(Observations.of(after)),
                 !before.definitions().equals(after.definitions()));
     }
 

@@ -10,6 +10,7 @@ import dev.pileus.api.Server;
 import dev.pileus.api.Warning;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.Observations;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -54,7 +55,7 @@ public record ClusterImage(
         operations = List.copyOf(operations);
         warnings = List.copyOf(warnings);
         certificates = List.copyOf(certificates);
-        unread = List.copyOf(unread);
+        unread = Observations.copyOf(unread);
         pending = Set.copyOf(pending);
     }
 

@@ -8,6 +8,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.Server;
 import dev.pileus.api.Warning;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.Observations;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ final class ClusterImageDraft {
     private List<UnreadPart> unread;
     private ClusterDefinitions definitions;
     private Set<Part> pending;
+    private Observations observations;
 
     ClusterImageDraft(ClusterImage image) {
         takenAt = image.takenAt();
@@ -47,6 +49,7 @@ final class ClusterImageDraft {
         unread = image.unread();
         definitions = image.definitions();
         pending = image.pending();
+        observations = Observations.of(image);
     }
 
     ClusterImage image() {
@@ -61,9 +64,13 @@ final class ClusterImageDraft {
                 operations,
                 warnings,
                 certificates,
-                unread,
+                observations.attachTo(unread),
                 definitions,
                 pending);
+    }
+
+    void observe(Record value) {
+        observations = observations.with(value);
     }
 
     void takenAt(Instant time) {

@@ -123,6 +123,8 @@ public final class FreshImage {
             draft.members(members.images(listedAt, threshold));
             draft.read(Part.MEMBERS);
         });
+        ParallelReads.forEach(
+                ObserverRun.all(source, board, timeout), PARTS_AT_ONCE, ObserverRun::run);
     }
 
     /// Reads a member's load, and retries once if the request fails quickly, as it can shortly

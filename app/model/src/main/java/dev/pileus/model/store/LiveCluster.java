@@ -5,6 +5,7 @@ import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.Operation;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.ObservationSink;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -79,6 +80,11 @@ public final class LiveCluster implements AutoCloseable {
         var watch = new InstanceStateWatch(stateReader, board.time(), subscriber);
         watch.start();
         return watch;
+    }
+
+    /// Returns the sink for the console's own observations. Not API.
+    public ObservationSink observations() {
+        return value -> board.change(draft -> draft.observe(value));
     }
 
     /// Reads everything again soon, e.g. after a change by this console.

@@ -5,9 +5,11 @@ import dev.pileus.api.Server;
 import dev.pileus.model.store.LiveCluster.LinkWatch;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.ApiObserver;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +39,7 @@ final class Readers implements AutoCloseable {
     private final OperationBook operations;
     private final InstanceReader instances;
     private final Map<Part, Repeater> parts = new EnumMap<>(Part.class);
+    private final Map<ApiObserver, Repeater> observers = new HashMap<>();
     private final Repeater load;
     private final Repeater loadNews;
     private final Repeater direct;
@@ -77,6 +80,9 @@ final class Readers implements AutoCloseable {
                             loadNews.ask();
                         });
         addParts();
+        for (var run : ObserverRun.all(source, board, intervals.loadTimeout())) {
+            observers.put(run.observer(), new Repeater("observer", NEVER, intervals.gap(), run));
+        }
     }
 
     private void publishMembers(ClusterImageDraft draft) {
@@ -153,7 +159,14 @@ final class Readers implements AutoCloseable {
     }
 
     private void attempted(Part part) {
-        if (unread.remove(part)) {
+        boolean first = unread.remove(part);
+        observers.forEach((observer, repeater) -> {
+            if (observer.needs().contains(part)
+                    || (first && (part == Part.SERVER || part == Part.MEMBERS))) {
+                repeater.ask();
+            }
+        });
+        if (first) {
             firstRound.countDown();
             if (part == Part.MEMBERS && intervals.headStart().isZero()) {
                 readRest();
@@ -193,6 +206,7 @@ final class Readers implements AutoCloseable {
             // Reads the instances again, since an instance's status follows that of its member.
             askAllInstances();
             load.ask();
+            observers.values().forEach(Repeater::ask);
         }
         if (board.image().link() instanceof Link.Interrupted) {
             askAll();
@@ -228,6 +242,7 @@ final class Readers implements AutoCloseable {
         load.start(pause);
         direct.start(pause.plus(intervals.load()));
         loadNews.start();
+        observers.values().forEach(Repeater::start);
     }
 
     /// Requests an immediate read of the members' load and of the parts of the cluster image that
@@ -279,6 +294,7 @@ final class Readers implements AutoCloseable {
         load.close();
         direct.close();
         loadNews.close();
+        observers.values().forEach(Repeater::close);
     }
 
     /// Reads one part of the cluster image and stores it. On failure it records the reason and

@@ -1,0 +1,35 @@
+package dev.pileus.model.store;
+
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.ApiObserver;
+import dev.pileus.model.store.internal.ApiObservers;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/// Runs an [ApiObserver] and stores its value. Does nothing while a part that it needs is pending,
+/// or if the source is not the REST client.
+record ObserverRun(ApiObserver observer, ClusterSource source, Board board, Duration timeout)
+        implements Runnable {
+    static List<ObserverRun> all(ClusterSource source, Board board, Duration timeout) {
+        return ApiObservers.ALL.stream()
+                .map(observer -> new ObserverRun(observer, source, board, timeout))
+                .toList();
+    }
+
+    @Override
+    public void run() {
+        var image = board.image();
+        if (source instanceof ClientSource client
+                && image.isRead()
+                && !image.pending().contains(Part.MEMBERS)
+                && Collections.disjoint(image.pending(), observer.needs())) {
+            try {
+                var value = observer.observe(client.withoutFailover(timeout), image, board.time());
+                board.change(draft -> draft.observe(value));
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

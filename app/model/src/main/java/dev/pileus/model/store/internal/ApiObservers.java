@@ -1,0 +1,10 @@
+package dev.pileus.model.store.internal;
+
+import java.util.List;
+
+/// The registry of all [ApiObserver]s.
+public final class ApiObservers {
+    public static final List<ApiObserver> ALL = List.of();
+
+    private ApiObservers() {}
+}
