@@ -61,7 +61,7 @@ class ReleasedApiTest {
                         var released = Signatures.parse(Files.readAllLines(release.resolve(file)));
                         assertThat(released.byOwner()).isNotEmpty();
                         assertThat(current.breaksSince(released))
-                                .as("see \"Released API\" in engine/docs/contributing.md")
+                                .as("see \"Released API\" in contributing.md")
                                 .isEmpty();
                     });
         }
