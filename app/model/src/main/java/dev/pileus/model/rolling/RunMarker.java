@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Profile;
-import dev.pileus.model.plan.internal.RollingLock;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -19,15 +19,15 @@ import java.util.Optional;
 /// @param since the start of the run; empty if the profile does not say
 public record RunMarker(String run, String holder, Optional<Instant> since) {
     /// The name of the profile that serves as the lock.
-    public static final String PROFILE = RollingLock.PROFILE;
+    public static final String PROFILE = RunProgress.PROFILE;
 
     private static final String RUN = "user.pileus.run";
-    private static final String HOLDER = "user.pileus.holder";
+    private static final String HOLDER = RunProgress.HOLDER;
     private static final String SINCE = "user.pileus.since";
 
     /// Finds the marker among the profiles of the cached cluster state, without asking a server.
     public static Optional<RunMarker> in(ClusterImage image) {
-        return RollingLock.in(image).map(RunMarker::of);
+        return RunProgress.lockIn(image).map(RunMarker::of);
     }
 
     static RunMarker of(Profile profile) {
