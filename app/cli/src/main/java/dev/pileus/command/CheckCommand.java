@@ -69,12 +69,12 @@ final class CheckCommand extends ConsoleCommand {
 
     private CheckResult check(Invocation invocation) throws InterruptedException {
         try (var cluster = connect.openToRead(invocation)) {
-            var report = HealthChecks.check(cluster.connection(), invocation.clock());
+            var report = HealthChecks.assess(cluster.connection(), invocation.clock());
             if (ignoreMutes) {
                 return new CheckResult(target(), report);
             }
             var mutes = MuteBook.of(invocation.directory(), cluster.connection());
-            var remaining = mutes.apply(report);
+            var remaining = mutes.applyTo(report);
             mutes.notice().ifPresent(invocation::warn);
             return new CheckResult(target(), remaining);
         }

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -45,7 +45,7 @@ final class CheckJson {
     }
 
     private static void add(
-            List<HealthReport.Skipped> checks,
+            List<Assessment.Skipped> checks,
             boolean applicable,
             ArrayNode list,
             Messages messages) {

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.ZoneOffset;
@@ -73,7 +73,7 @@ final class CheckJunit {
                         cases);
     }
 
-    private String body(Finding finding) {
+    private String body(CheckFinding finding) {
         var details = text(finding.message()) + "\n" + text(finding.remedy().advice());
         return finding.severity() == Severity.NOTE
                 ? "<system-out>" + details + "</system-out>"
@@ -85,7 +85,7 @@ final class CheckJunit {
         return "<skipped message=\"" + text(reason) + "\"/>";
     }
 
-    private void add(CheckCode code, String subject, String body) {
+    private void add(CheckId code, String subject, String body) {
         tests++;
         cases.append("    <testcase classname=\"pileus.check\" name=\"")
                 .append(escape((code + " " + subject).strip()))

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,7 +59,7 @@ final class CheckMetrics {
         gauge(
                 "unchecked",
                 "1 if a check could not run, or not for everything.",
-                Stream.of(CheckCode.values())
+                HealthChecks.ids().stream()
                         .map(code ->
                                 new Sample(
                                         label("code", code.name()),

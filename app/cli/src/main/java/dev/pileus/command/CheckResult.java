@@ -1,28 +1,27 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What `pileus check` prints, in any format.
 ///
 /// @param target the cluster as `--connect` named it
-record CheckResult(String target, HealthReport report) {
+record CheckResult(String target, Assessment report) {
     /// The exit status when something could not be checked.
     static final int UNKNOWN = 3;
 
     /// Returns the result for a cluster that could not be checked at all.
     static CheckResult failed(String target, Instant at, Phrase reason) {
         var unchecked =
-                Stream.of(CheckCode.values())
-                        .map(code -> new HealthReport.Skipped(code, reason))
+                HealthChecks.ids().stream()
+                        .map(code -> new Assessment.Skipped(code, reason))
                         .toList();
         return new CheckResult(
                 target,
-                new HealthReport(
+                new Assessment(
                         at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of()));
     }
 
@@ -38,6 +37,6 @@ record CheckResult(String target, HealthReport report) {
 
     /// Returns whether any check could run to its end.
     boolean isReached() {
-        return report.unchecked().size() < CheckCode.values().length;
+        return report.unchecked().size() < HealthChecks.ids().size();
     }
 }

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,8 +54,8 @@ final class CheckText {
 
     /// Formats the skipped checks, with one entry for each distinct reason.
     private static List<String> skipped(
-            String key, List<HealthReport.Skipped> checks, Messages messages) {
-        var byReason = new LinkedHashMap<String, List<CheckCode>>();
+            String key, List<Assessment.Skipped> checks, Messages messages) {
+        var byReason = new LinkedHashMap<String, List<CheckId>>();
         checks.forEach(one ->
                 byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>())
                         .add(one.code()));
@@ -66,7 +66,7 @@ final class CheckText {
                                         String.join(
                                                 ", ",
                                                 alike.getValue().stream()
-                                                        .map(CheckCode::name)
+                                                        .map(CheckId::name)
                                                         .toList()))
                                 + "\n"
                                 + alike.getKey())

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.Finding;
-import dev.pileus.model.health.FindingGroup;
-import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckFindingGroup;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -53,9 +53,9 @@ final class FindingList {
     /// The number of findings shown for each expanded group.
     private final Map<Kind, Integer> unfolded = new HashMap<>();
 
-    private Optional<HealthReport> report = Optional.empty();
+    private Optional<Assessment> report = Optional.empty();
 
-    private record Kind(CheckCode code, Severity severity, boolean muted) {}
+    private record Kind(CheckId code, Severity severity, boolean muted) {}
 
     /// The cache key of a finding's row: all data that the row shows or acts on, so that it is
     /// rebuilt only when that changes.
@@ -70,7 +70,7 @@ final class FindingList {
         this.muted = new HealthRows(muted);
     }
 
-    void show(Optional<HealthReport> newest) {
+    void show(Optional<Assessment> newest) {
         report = newest;
         draw();
     }
@@ -78,12 +78,12 @@ final class FindingList {
     private void draw() {
         report.ifPresent(known -> {
             known.groups().forEach(group -> add(active, group, Map.of()));
-            var ends = new HashMap<Finding, Instant>();
+            var ends = new HashMap<CheckFinding, Instant>();
             known.muted().forEach(one -> ends.put(one.finding(), one.until()));
             if (!ends.isEmpty()) {
                 muted.addHeading(messages.text("health.heading.muted"));
             }
-            FindingGroup.of(known.muted().stream().map(HealthReport.Muted::finding).toList())
+            CheckFindingGroup.of(known.muted().stream().map(Assessment.Muted::finding).toList())
                     .forEach(group -> add(muted, group, ends));
         });
         active.commit();
@@ -93,7 +93,7 @@ final class FindingList {
     /// Adds the row for a group of health findings and, if it is expanded, a row for each finding.
     ///
     /// @param ends when the mute of each finding ends; empty for findings that are not muted
-    private void add(HealthRows rows, FindingGroup group, Map<Finding, Instant> ends) {
+    private void add(HealthRows rows, CheckFindingGroup group, Map<CheckFinding, Instant> ends) {
         var kind = new Kind(group.first().code(), group.first().severity(), !ends.isEmpty());
         var advice = group.first().remedy().advice();
         // Shows the advice once, on the group's row, if all its findings have the same.
@@ -103,7 +103,7 @@ final class FindingList {
         int shown = group.isSingle() ? 0 : unfolded.getOrDefault(kind, 0);
         group.findings().stream()
                 .limit(shown)
-                .map(one -> new FindingGroup(List.of(one)))
+                .map(one -> new CheckFindingGroup(List.of(one)))
                 .forEach(one -> addRow(rows, kind, one, note(one, ends, !common), true));
         int left = group.findings().size() - shown;
         if (shown > 0 && left > 0) {
@@ -128,7 +128,7 @@ final class FindingList {
     }
 
     private void addRow(
-            HealthRows rows, Kind kind, FindingGroup group, Phrase note, boolean nested) {
+            HealthRows rows, Kind kind, CheckFindingGroup group, Phrase note, boolean nested) {
         var remedy = group.first().remedy();
         var texts =
                 Stream.of(group.headline(), group.evidence(), note).map(messages::text).toList();
@@ -149,7 +149,8 @@ final class FindingList {
 
     /// Returns the last line of a finding's row: when its mute ends or, if it is not muted and
     /// `advises` is true, the remedy.
-    private static Phrase note(FindingGroup group, Map<Finding, Instant> ends, boolean advises) {
+    private static Phrase note(
+            CheckFindingGroup group, Map<CheckFinding, Instant> ends, boolean advises) {
         if (ends.isEmpty()) {
             return advises ? group.first().remedy().advice() : Phrase.verbatim("");
         }
@@ -158,7 +159,7 @@ final class FindingList {
                 Collections.min(group.findings().stream().map(ends::get).toList()));
     }
 
-    private HBox row(Kind kind, FindingGroup group, List<String> texts) {
+    private HBox row(Kind kind, CheckFindingGroup group, List<String> texts) {
         var lines = new ArrayList<Label>();
         lines.add(HealthRows.label(texts.get(0), "health-name"));
         lines.add(HealthRows.label(texts.get(1), "health-detail"));
@@ -221,7 +222,7 @@ final class FindingList {
         draw();
     }
 
-    private Button muteLink(Kind kind, FindingGroup group, String headline) {
+    private Button muteLink(Kind kind, CheckFindingGroup group, String headline) {
         Button link;
         if (kind.muted()) {
             link =
@@ -242,7 +243,7 @@ final class FindingList {
         return link;
     }
 
-    private ContextMenu durations(FindingGroup group) {
+    private ContextMenu durations(CheckFindingGroup group) {
         var menu = new ContextMenu();
         for (var choice : MUTES) {
             var item = new MenuItem(messages.text("health.mute." + choice.getKey()));

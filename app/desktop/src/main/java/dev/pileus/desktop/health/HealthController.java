@@ -4,9 +4,9 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.HealthReport;
-import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -52,33 +52,33 @@ final class HealthController {
                 state -> {
                     summarize(state);
                     var checked =
-                            state instanceof HealthWatch.State.Checked one
+                            state instanceof HealthState.Checked one
                                     ? Optional.of(one)
-                                    : Optional.<HealthWatch.State.Checked>empty();
-                    var report = checked.map(HealthWatch.State.Checked::report);
+                                    : Optional.<HealthState.Checked>empty();
+                    var report = checked.map(HealthState.Checked::report);
                     findingList.show(report);
                     checkList.show(
-                            checked.filter(HealthWatch.State.Checked::settled)
-                                    .map(HealthWatch.State.Checked::report));
-                    table.show(report.map(HealthReport::capacity).orElse(List.of()));
-                    var trouble = checked.flatMap(HealthWatch.State.Checked::notice);
+                            checked.filter(HealthState.Checked::settled)
+                                    .map(HealthState.Checked::report));
+                    table.show(report.map(Assessment::capacity).orElse(List.of()));
+                    var trouble = checked.flatMap(HealthState.Checked::notice);
                     notice.setText(trouble.map(messages::text).orElse(""));
                     HealthRows.showIf(notice, trouble.isPresent());
                 });
     }
 
-    private void summarize(HealthWatch.State state) {
+    private void summarize(HealthState state) {
         switch (state) {
-            case HealthWatch.State.Broken(var reason) ->
+            case HealthState.Broken(var reason) ->
                     summarize(Tone.DANGER, Phrase.of("health.failed"), reason);
-            case HealthWatch.State.Checked(var report, var settled, _)
+            case HealthState.Checked(var report, var settled, _)
                     when settled
                             || report.count(Severity.ERROR) + report.count(Severity.WARNING) > 0 ->
                     summarize(
                             HealthView.tone(report),
                             headline(report),
                             settled ? report.tally() : Phrase.of("health.loading"));
-            case HealthWatch.State.Checked _, HealthWatch.State.Waiting _ ->
+            case HealthState.Checked _, HealthState.Waiting _ ->
                     summarize(
                             Tone.NEUTRAL,
                             Phrase.of("health.loading"),
@@ -88,9 +88,9 @@ final class HealthController {
 
     /// Returns the health report's headline, plus a warning if the database has no spare voter,
     /// since no voter may then be stopped.
-    private static Phrase headline(HealthReport report) {
+    private static Phrase headline(Assessment report) {
         return report.findings().stream()
-                .filter(one -> one.code() == CheckCode.NO_SPARE_VOTE)
+                .filter(one -> one.code().is(CheckCode.NO_SPARE_VOTE))
                 .findFirst()
                 .map(one -> Phrase.of("health.banner", report.headline(), one.headline()))
                 .orElse(report.headline());

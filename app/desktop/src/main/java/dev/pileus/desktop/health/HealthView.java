@@ -10,11 +10,12 @@ import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.WindowNotice;
-import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
-import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -39,8 +40,8 @@ final class HealthView {
     private final Shell shell;
     private final Commands commands;
     private final Content recent;
-    private final ObjectProperty<HealthWatch.State> state =
-            new SimpleObjectProperty<>(new HealthWatch.State.Waiting());
+    private final ObjectProperty<HealthState> state =
+            new SimpleObjectProperty<>(new HealthState.Waiting());
 
     /// The operations that the Health view invokes: checking again, proposing a fix, and muting
     /// findings.
@@ -52,9 +53,9 @@ final class HealthView {
 
         void propose(ChangeRequest request);
 
-        void mute(List<Finding> findings, Duration duration);
+        void mute(List<CheckFinding> findings, Duration duration);
 
-        void unmute(List<Finding> findings);
+        void unmute(List<CheckFinding> findings);
     }
 
     HealthView(Shell shell, Commands commands, Content recent) {
@@ -101,11 +102,11 @@ final class HealthView {
         shell.actions().add(action.in(Action.Section.NONE), lifetime);
     }
 
-    void show(HealthWatch.State now) {
+    void show(HealthState now) {
         state.set(now);
     }
 
-    ObservableValue<HealthWatch.State> state() {
+    ObservableValue<HealthState> state() {
         return state;
     }
 
@@ -138,7 +139,7 @@ final class HealthView {
         };
     }
 
-    static Tone tone(HealthReport report) {
+    static Tone tone(Assessment report) {
         return switch (report.verdict()) {
             case ERRORS -> Tone.DANGER;
             case WARNINGS -> Tone.CAUTION;
@@ -147,33 +148,33 @@ final class HealthView {
         };
     }
 
-    private static int serious(HealthReport report) {
+    private static int serious(Assessment report) {
         return report.count(Severity.ERROR) + report.count(Severity.WARNING);
     }
 
     /// Returns the navigation badge with the number of errors and warnings. It never shows 0 while
     /// checks could not run, which would suggest a healthy cluster.
-    private static CountBadge badge(HealthWatch.State state) {
+    private static CountBadge badge(HealthState state) {
         return switch (state) {
-            case HealthWatch.State.Waiting() -> CountBadge.LOADING;
-            case HealthWatch.State.Broken _ -> CountBadge.NONE;
-            case HealthWatch.State.Checked(var report, var settled, _) ->
+            case HealthState.Waiting() -> CountBadge.LOADING;
+            case HealthState.Broken _ -> CountBadge.NONE;
+            case HealthState.Checked(var report, var settled, _) ->
                     report.verdict() == HealthReport.Verdict.UNCHECKED
                             ? settled ? CountBadge.NONE : CountBadge.LOADING
                             : CountBadge.attention(serious(report), tone(report));
         };
     }
 
-    private static Optional<Pill> pill(HealthWatch.State state) {
+    private static Optional<Pill> pill(HealthState state) {
         return switch (state) {
-            case HealthWatch.State.Waiting() -> Optional.empty();
-            case HealthWatch.State.Broken(var reason) -> Optional.of(unchecked(reason));
-            case HealthWatch.State.Checked(var report, var settled, _) ->
+            case HealthState.Waiting() -> Optional.empty();
+            case HealthState.Broken(var reason) -> Optional.of(unchecked(reason));
+            case HealthState.Checked(var report, var settled, _) ->
                     settled || serious(report) > 0 ? Optional.of(pill(report)) : Optional.empty();
         };
     }
 
-    private static Pill pill(HealthReport report) {
+    private static Pill pill(Assessment report) {
         var hint = Phrase.of("health.pill.hint", report.headline(), report.tally());
         return switch (report.verdict()) {
             case ERRORS, WARNINGS ->

@@ -6,9 +6,10 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.store.ClusterImage;
@@ -67,7 +68,7 @@ public final class HealthWiring implements HealthView.Commands {
                         && !image.pending().contains(Part.WARNINGS))) {
             var mutes = MuteBook.of(configuration, context.connection());
             var watch =
-                    HealthWatch.start(
+                    HealthWatch.assess(
                             context.server(),
                             now -> CephSurvey.take(context.connection().cephServices(), now, time),
                             image,
@@ -79,7 +80,7 @@ public final class HealthWiring implements HealthView.Commands {
         }
     }
 
-    private void show(HealthWatch.State state) {
+    private void show(HealthState state) {
         if (!context.lifetime().hasEnded()) {
             view.show(state);
         }
@@ -104,14 +105,14 @@ public final class HealthWiring implements HealthView.Commands {
     }
 
     @Override
-    public void mute(List<Finding> findings, Duration duration) {
+    public void mute(List<CheckFinding> findings, Duration duration) {
         var now = time.instant();
-        change(mutes -> mutes.mute(findings, now, now.plus(duration)));
+        change(mutes -> mutes.add(findings, now, now.plus(duration)));
     }
 
     @Override
-    public void unmute(List<Finding> findings) {
-        change(mutes -> mutes.unmute(findings));
+    public void unmute(List<CheckFinding> findings) {
+        change(mutes -> mutes.remove(findings));
     }
 
     private interface MuteChange {

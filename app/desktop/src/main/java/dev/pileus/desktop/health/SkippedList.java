@@ -1,7 +1,7 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class SkippedList {
     private final Messages messages;
     private final HealthRows unchecked;
     private final HealthRows others;
-    private Optional<HealthReport> report = Optional.empty();
+    private Optional<Assessment> report = Optional.empty();
     private boolean unfolded;
 
     SkippedList(Messages messages, VBox unchecked, VBox others) {
@@ -37,7 +37,7 @@ final class SkippedList {
         this.others = new HealthRows(others);
     }
 
-    void show(Optional<HealthReport> newest) {
+    void show(Optional<Assessment> newest) {
         report = newest;
         draw();
     }
@@ -56,7 +56,7 @@ final class SkippedList {
         others.commit();
     }
 
-    private void addOthers(HealthReport known) {
+    private void addOthers(Assessment known) {
         var title =
                 messages.text("health.heading.passed", known.passed().size())
                         + (known.notApplicable().isEmpty()
@@ -106,8 +106,8 @@ final class SkippedList {
         return messages.text(unfolded ? "health.collapse" : "health.expand");
     }
 
-    private void addByReason(HealthRows rows, List<HealthReport.Skipped> checks, Ikon icon) {
-        var byReason = new LinkedHashMap<String, List<CheckCode>>();
+    private void addByReason(HealthRows rows, List<Assessment.Skipped> checks, Ikon icon) {
+        var byReason = new LinkedHashMap<String, List<CheckId>>();
         checks.forEach(one ->
                 byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>())
                         .add(one.code()));
@@ -115,7 +115,7 @@ final class SkippedList {
                 rows.add(List.of(reason, codes), () -> row(reason, codes, icon)));
     }
 
-    private Node row(String reason, List<CheckCode> codes, Ikon icon) {
+    private Node row(String reason, List<CheckId> codes, Ikon icon) {
         var title =
                 codes.size() > NAMED
                         ? messages.text("health.checks", codes.size())
@@ -126,7 +126,7 @@ final class SkippedList {
         var why = HealthRows.label(reason, "health-detail");
         var names =
                 HealthRows.label(
-                        codes.stream().map(CheckCode::name).collect(Collectors.joining(" · ")),
+                        codes.stream().map(CheckId::name).collect(Collectors.joining(" · ")),
                         "health-code");
         return codes.size() > 1
                 ? HealthRows.row(Tone.NEUTRAL, icon, "", List.of(name, why, names))

@@ -11,11 +11,11 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
-import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MemberFacts;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
@@ -62,12 +62,12 @@ class HealthViewIT {
                 }
 
                 @Override
-                public void mute(List<Finding> findings, Duration duration) {
+                public void mute(List<CheckFinding> findings, Duration duration) {
                     done.add(duration);
                 }
 
                 @Override
-                public void unmute(List<Finding> findings) {
+                public void unmute(List<CheckFinding> findings) {
                     done.add(findings);
                 }
             };
@@ -90,13 +90,13 @@ class HealthViewIT {
                             Map.of()));
         }
         var report =
-                HealthChecks.evaluate(
+                HealthChecks.assess(
                         image, new HealthSurvey(facts, Map.of(), ceph), SampleCluster.NOW);
         console.show(image);
         Desktop.act(() -> {
             var view = new HealthView(console.shell(), commands, (_, _) -> new Region());
             view.add(new Lifetime());
-            view.show(new HealthWatch.State.Checked(report, true, Optional.empty()));
+            view.show(new HealthState.Checked(report, true, Optional.empty()));
         });
         console.click("#health-pill");
         console.awaitClickable("#health-again");
@@ -178,7 +178,11 @@ class HealthViewIT {
                                     SampleCluster.SILENT_SINCE)));
             console.photograph("health-unchecked");
 
-            assertThat(console.says("Health is not fully known: 26 checks could not run."))
+            assertThat(
+                            console.says(
+                                    "Health is not fully known: "
+                                            + HealthChecks.ids().size()
+                                            + " checks could not run."))
                     .isTrue();
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
                     .contains(Tone.NEUTRAL);

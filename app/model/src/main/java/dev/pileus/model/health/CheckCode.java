@@ -1,8 +1,10 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Phrase;
 
-/// The health checks. The names are stable: scripts and stored mutes use them.
+/// The health checks. The names are stable: scripts and stored mutes use them. The results of a
+/// check that has no constant are reported under the closest one.
 public enum CheckCode {
     MEMBER_OFFLINE,
     MEMBER_SILENT,
@@ -33,6 +35,6 @@ public enum CheckCode {
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {
-        return Phrase.of("health.title." + name());
+        return CheckId.of(this).title();
     }
 }

@@ -3,6 +3,8 @@ package dev.pileus.model.health;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -29,12 +31,12 @@ import java.util.stream.Stream;
 final class CheckRun {
     private static final int NAMED = 3;
 
-    private final CheckCode code;
+    private final CheckId code;
     private final ClusterImage image;
     private final HealthSurvey survey;
     private final UnavailableNames unavailable;
     private final Instant now;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<CheckFinding> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
 
     /// The members that could not be checked, by the message key of the reason.
@@ -43,7 +45,7 @@ final class CheckRun {
     private Optional<Phrase> exemption = Optional.empty();
 
     CheckRun(
-            CheckCode code,
+            CheckId code,
             ClusterImage image,
             HealthSurvey survey,
             UnavailableNames unavailable,
@@ -205,7 +207,8 @@ final class CheckRun {
             Phrase headline,
             Phrase evidence,
             Remedy remedy) {
-        findings.add(new Finding(code, severity, subject, magnitude, headline, evidence, remedy));
+        findings.add(
+                new CheckFinding(code, severity, subject, magnitude, headline, evidence, remedy));
     }
 
     /// Records a finding whose link selects the instance.
@@ -221,7 +224,7 @@ final class CheckRun {
                 Remedy.show(advice, instance));
     }
 
-    List<Finding> findings() {
+    List<CheckFinding> findings() {
         return findings;
     }
 

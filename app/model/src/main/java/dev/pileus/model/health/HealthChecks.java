@@ -2,6 +2,9 @@ package dev.pileus.model.health;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -26,11 +29,10 @@ public final class HealthChecks {
 
     /// Orders findings by descending severity. Within a severity `NO_SPARE_VOTE` comes first, since
     /// the risk to the database matters more than the member that causes it.
-    private static final Comparator<Finding> ORDER =
-            Comparator.comparing(Finding::severity)
+    private static final Comparator<CheckFinding> ORDER =
+            Comparator.comparing(CheckFinding::severity)
                     .reversed()
-                    .thenComparing(one -> one.code() != CheckCode.NO_SPARE_VOTE)
-                    .thenComparing(Finding::code);
+                    .thenComparing(one -> !one.code().is(CheckCode.NO_SPARE_VOTE));
 
     private HealthChecks() {}
 
@@ -38,9 +40,7 @@ public final class HealthChecks {
     /// reported as unchecked, not thrown.
     public static HealthReport check(ClusterConnection connection, InstantSource time)
             throws InterruptedException {
-        var api = connection.api();
-        var image = FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time);
-        return check(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
+        return ReleasedReports.report(assess(connection, time));
     }
 
     /// Queries the members afresh and runs the health checks on a given cluster state, for callers
@@ -57,37 +57,63 @@ public final class HealthChecks {
     public static HealthReport check(
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
-        var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
-        var unavailable = new Surveyor(api, MEMBER_TIMEOUT, time).unavailable(image);
-        return evaluate(image, survey.with(ceph), unavailable, time.instant());
+        return ReleasedReports.report(assess(api, image, ceph, time));
     }
 
     /// Runs the health checks on data that has already been read, without asking a server. Takes
     /// time linear in members and instances.
     public static HealthReport evaluate(ClusterImage image, HealthSurvey survey, Instant now) {
-        return evaluate(image, survey, UnavailableNames.NONE, now);
+        return ReleasedReports.report(assess(image, survey, now));
     }
 
-    static HealthReport evaluate(
+    /// Returns every check, in the order in which they run. Not API.
+    public static List<CheckId> ids() {
+        return CheckRegistry.ALL.stream().map(CheckRegistry.Entry::id).toList();
+    }
+
+    /// Does what `check` does, with each check under its own code. Not API.
+    public static Assessment assess(ClusterConnection connection, InstantSource time)
+            throws InterruptedException {
+        var api = connection.api();
+        var image = FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time);
+        return assess(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
+    }
+
+    /// Does what `check` does, with each check under its own code. Not API.
+    public static Assessment assess(
+            ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
+            throws InterruptedException {
+        var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
+        var unavailable = new Surveyor(api, MEMBER_TIMEOUT, time).unavailable(image);
+        return assess(image, survey.with(ceph), unavailable, time.instant());
+    }
+
+    /// Does what [#evaluate] does, with each check under its own code. Not API.
+    public static Assessment assess(ClusterImage image, HealthSurvey survey, Instant now) {
+        return assess(image, survey, UnavailableNames.NONE, now);
+    }
+
+    static Assessment assess(
             ClusterImage image, HealthSurvey survey, UnavailableNames unavailable, Instant now) {
-        var findings = new ArrayList<Finding>();
-        var unchecked = new ArrayList<HealthReport.Skipped>();
-        var passed = new ArrayList<CheckCode>();
-        var notApplicable = new ArrayList<HealthReport.Skipped>();
-        for (var code : CheckCode.values()) {
+        var findings = new ArrayList<CheckFinding>();
+        var unchecked = new ArrayList<Assessment.Skipped>();
+        var passed = new ArrayList<CheckId>();
+        var notApplicable = new ArrayList<Assessment.Skipped>();
+        for (var entry : CheckRegistry.ALL) {
+            var code = entry.id();
             var run = new CheckRun(code, image, survey, unavailable, now);
-            checkFor(code).run(run);
+            entry.check().run(run);
             findings.addAll(run.findings());
-            run.gap().ifPresent(reason -> unchecked.add(new HealthReport.Skipped(code, reason)));
+            run.gap().ifPresent(reason -> unchecked.add(new Assessment.Skipped(code, reason)));
             if (run.findings().isEmpty() && run.gap().isEmpty()) {
                 run.exemption()
                         .ifPresentOrElse(
-                                reason -> notApplicable.add(new HealthReport.Skipped(code, reason)),
+                                reason -> notApplicable.add(new Assessment.Skipped(code, reason)),
                                 () -> passed.add(code));
             }
         }
         findings.sort(ORDER);
-        return new HealthReport(
+        return new Assessment(
                 now,
                 findings,
                 unchecked,
@@ -95,36 +121,5 @@ public final class HealthChecks {
                 notApplicable,
                 List.of(),
                 DomainCapacity.of(image));
-    }
-
-    private static HealthCheck checkFor(CheckCode code) {
-        return switch (code) {
-            case MEMBER_OFFLINE -> new MemberOfflineCheck();
-            case MEMBER_SILENT -> new MemberSilentCheck();
-            case VERSION_SKEW -> new VersionSkewCheck();
-            case FEW_VOTERS -> new FewVotersCheck();
-            case NO_SPARE_VOTE -> new NoSpareVoteCheck();
-            case VOTERS_TOGETHER -> new VotersTogetherCheck();
-            case CERT_EXPIRY -> new CertExpiryCheck();
-            case CERT_LEFTOVER -> new CertLeftoverCheck();
-            case CERT_MISSING -> new CertMissingCheck();
-            case TOKEN_FOREVER -> new TokenForeverCheck();
-            case CLOCK_SKEW -> new ClockSkewCheck();
-            case LEFT_EVACUATED -> new LeftEvacuatedCheck();
-            case STRANDED -> new StrandedCheck();
-            case NO_TARGET -> new NoTargetCheck();
-            case WOULD_STOP -> new WouldStopCheck();
-            case VM_NOT_LIVE -> new VmNotLiveCheck();
-            case CPU_MIX -> new CpuMixCheck();
-            case QEMU_SKEW -> new QemuSkewCheck();
-            case HEALING -> new HealingCheck();
-            case POOL_FULL -> new PoolFullCheck();
-            case HALF_CREATED -> new HalfCreatedCheck();
-            case AUTOSTART_FAILED -> new AutostartFailedCheck();
-            case BACKUP_PINS -> new BackupPinsCheck();
-            case PRIVILEGED -> new PrivilegedCheck();
-            case METRICS_OPEN -> new MetricsOpenCheck();
-            case CEPH_HEALTH -> new CephHealthCheck();
-        };
     }
 }

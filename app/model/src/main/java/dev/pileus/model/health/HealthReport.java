@@ -2,13 +2,12 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /// The result of all health checks. A check that could inspect only part of the cluster is in
 /// `unchecked` and may also have findings. A check in `passed` or `notApplicable` is in no other
-/// list.
+/// list. A check without a [CheckCode] of its own counts as part of the closest one, and the
+/// subjects of its findings are `CODE:SUBJECT`.
 ///
 /// @param findings those that are not muted, the most serious first; list them by [#groups]
 /// @param capacity one entry per failure domain, by name; empty for a standalone server
@@ -47,13 +46,7 @@ public record HealthReport(
     }
 
     public Verdict verdict() {
-        if (count(Severity.ERROR) > 0) {
-            return Verdict.ERRORS;
-        }
-        if (count(Severity.WARNING) > 0) {
-            return Verdict.WARNINGS;
-        }
-        return unchecked.isEmpty() ? Verdict.FINE : Verdict.UNCHECKED;
+        return ReleasedReports.assessment(this).verdict();
     }
 
     /// Returns the findings of one severity that are not muted.
@@ -78,41 +71,12 @@ public record HealthReport(
 
     /// Returns the counts of errors, warnings and notes as a sentence.
     public Phrase headline() {
-        var counts = new ArrayList<Phrase>();
-        for (var severity : List.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)) {
-            int count = count(severity);
-            if (count > 0) {
-                counts.add(Phrase.of("health.count." + severity.word(), count));
-            }
-        }
-        return switch (verdict()) {
-            case UNCHECKED -> Phrase.of("health.summary.unchecked", unchecked.size());
-            case FINE ->
-                    Phrase.of(muted.isEmpty() ? "health.summary.fine" : "health.summary.quiet");
-            case WARNINGS, ERRORS ->
-                    Phrase.of(
-                            "health.summary.counts",
-                            counts.stream()
-                                    .reduce((one, next) -> Phrase.of("health.and", one, next))
-                                    .orElseThrow());
-        };
+        return ReleasedReports.assessment(this).headline();
     }
 
     /// Returns how many checks passed, could not run and do not apply, and how many findings are
     /// muted.
     public Phrase tally() {
-        var parts = new ArrayList<Phrase>(List.of(Phrase.of("health.tally.passed", passed.size())));
-        if (!unchecked.isEmpty()) {
-            parts.add(Phrase.of("health.tally.unchecked", unchecked.size()));
-        }
-        if (!notApplicable.isEmpty()) {
-            parts.add(Phrase.of("health.tally.notApplicable", notApplicable.size()));
-        }
-        muted.stream()
-                .map(Muted::until)
-                .min(Comparator.naturalOrder())
-                .ifPresent(
-                        first -> parts.add(Phrase.of("health.tally.muted", muted.size(), first)));
-        return new Phrase.Joined(" · ", parts);
+        return ReleasedReports.assessment(this).tally();
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Warning;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
@@ -43,7 +44,7 @@ public final class HealthWatch implements AutoCloseable {
     private final Function<ClusterImage, CephSurvey> cephSource;
     private final MuteBook mutes;
     private final InstantSource time;
-    private final Consumer<State> listener;
+    private final Consumer<HealthState> listener;
     private final Repeater evaluation = new Repeater("health", INTERVAL, GAP, this::evaluate);
     private final Repeater surveying = new Repeater("health-survey", ROUNDS, GAP, this::survey);
 
@@ -85,7 +86,7 @@ public final class HealthWatch implements AutoCloseable {
             ClusterImage first,
             MuteBook mutes,
             InstantSource time,
-            Consumer<State> listener) {
+            Consumer<HealthState> listener) {
         this.surveyor = surveyor;
         this.rolling = new RollingSurvey(surveyor);
         this.cephSource = cephSource;
@@ -118,6 +119,26 @@ public final class HealthWatch implements AutoCloseable {
             MuteBook mutes,
             InstantSource time,
             Consumer<State> listener) {
+        return assess(api, ceph, first, mutes, time, state -> listener.accept(released(state)));
+    }
+
+    private static State released(HealthState state) {
+        return switch (state) {
+            case HealthState.Waiting() -> new State.Waiting();
+            case HealthState.Checked(var report, var settled, var notice) ->
+                    new State.Checked(ReleasedReports.report(report), settled, notice);
+            case HealthState.Broken(var reason) -> new State.Broken(reason);
+        };
+    }
+
+    /// Starts the continuous health checks, each under its own code. Not API.
+    public static HealthWatch assess(
+            ServerApi api,
+            Function<ClusterImage, CephSurvey> ceph,
+            ClusterImage first,
+            MuteBook mutes,
+            InstantSource time,
+            Consumer<HealthState> listener) {
         var watch =
                 new HealthWatch(
                         new Surveyor(api, HealthChecks.MEMBER_TIMEOUT, time),
@@ -250,16 +271,16 @@ public final class HealthWatch implements AutoCloseable {
         boolean settled =
                 now.link() instanceof Link.Interrupted
                         || (!isPending(now) && (surveyed || !now.isRead()));
-        State state;
+        HealthState state;
         try {
             var report =
-                    mutes.apply(
-                            HealthChecks.evaluate(
+                    mutes.applyTo(
+                            HealthChecks.assess(
                                     now, survey.with(ceph), unavailable, time.instant()));
-            state = new State.Checked(report, settled, mutes.notice());
+            state = new HealthState.Checked(report, settled, mutes.notice());
         } catch (RuntimeException failure) {
             LOG.error("The health checks failed", failure);
-            state = new State.Broken(ErrorTexts.of(failure));
+            state = new HealthState.Broken(ErrorTexts.of(failure));
         }
         listener.accept(state);
     }

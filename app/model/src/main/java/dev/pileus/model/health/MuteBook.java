@@ -2,6 +2,9 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
@@ -52,6 +55,11 @@ public final class MuteBook {
     ///
     /// @param report one that has no mutes applied yet
     public HealthReport apply(HealthReport report) {
+        return ReleasedReports.report(applyTo(ReleasedReports.assessment(report)));
+    }
+
+    /// Does what [#apply] does, for any check. Not API.
+    public Assessment applyTo(Assessment report) {
         List<Mute> stored = List.of();
         try {
             stored = file.read();
@@ -70,6 +78,12 @@ public final class MuteBook {
     ///
     /// @throws IOException if the file cannot be changed; see [#explain]
     public void mute(Collection<Finding> findings, Instant now, Instant until) throws IOException {
+        add(findings.stream().map(CheckFinding::of).toList(), now, until);
+    }
+
+    /// Does what [#mute] does, for any check. Not API.
+    public void add(Collection<CheckFinding> findings, Instant now, Instant until)
+            throws IOException {
         replace(findings, findings.stream().map(one -> Mute.of(one, now, until)).toList());
     }
 
@@ -77,6 +91,11 @@ public final class MuteBook {
     ///
     /// @throws IOException if the file cannot be changed; see [#explain]
     public void unmute(Collection<Finding> findings) throws IOException {
+        remove(findings.stream().map(CheckFinding::of).toList());
+    }
+
+    /// Does what [#unmute] does, for any check. Not API.
+    public void remove(Collection<CheckFinding> findings) throws IOException {
         replace(findings, List.of());
     }
 
@@ -94,7 +113,7 @@ public final class MuteBook {
                 : Phrase.of("health.mutes.failed", file.path().toString(), ErrorTexts.of(failure));
     }
 
-    private void replace(Collection<Finding> findings, List<Mute> added) throws IOException {
+    private void replace(Collection<CheckFinding> findings, List<Mute> added) throws IOException {
         var keys = findings.stream().map(Mute.Key::of).collect(Collectors.toSet());
         file.change(mutes ->
                 Stream.concat(
@@ -106,14 +125,14 @@ public final class MuteBook {
     /// Returns the mutes that have expired, or whose finding has got worse or disappeared. A report
     /// that is older than a mute does not end it, and neither does a finding's absence from an
     /// incomplete check.
-    private static Set<Mute> ended(List<Mute> mutes, HealthReport report) {
+    private static Set<Mute> ended(List<Mute> mutes, Assessment report) {
         var now = report.checkedAt();
-        var found = new HashMap<Mute.Key, Finding>();
+        var found = new HashMap<Mute.Key, CheckFinding>();
         report.findings().forEach(one -> found.put(Mute.Key.of(one), one));
         var complete =
-                Stream.of(CheckCode.values())
+                report.checks().stream()
                         .filter(report::isComplete)
-                        .map(CheckCode::name)
+                        .map(CheckId::name)
                         .collect(Collectors.toSet());
         return mutes.stream()
                 .filter(mute -> !now.isBefore(mute.since()))
@@ -126,20 +145,20 @@ public final class MuteBook {
                 .collect(Collectors.toSet());
     }
 
-    private static HealthReport apply(List<Mute> mutes, HealthReport report) {
+    private static Assessment apply(List<Mute> mutes, Assessment report) {
         var byKey = new HashMap<Mute.Key, Mute>();
         mutes.forEach(mute -> byKey.put(mute.key(), mute));
-        var shown = new ArrayList<Finding>();
-        var muted = new ArrayList<HealthReport.Muted>();
+        var shown = new ArrayList<CheckFinding>();
+        var muted = new ArrayList<Assessment.Muted>();
         for (var finding : report.findings()) {
             var mute = byKey.get(Mute.Key.of(finding));
             if (mute != null && mute.covers(finding, report.checkedAt())) {
-                muted.add(new HealthReport.Muted(finding, mute.until()));
+                muted.add(new Assessment.Muted(finding, mute.until()));
             } else {
                 shown.add(finding);
             }
         }
-        return new HealthReport(
+        return new Assessment(
                 report.checkedAt(),
                 shown,
                 report.unchecked(),

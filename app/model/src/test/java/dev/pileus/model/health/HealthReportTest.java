@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
@@ -125,9 +126,8 @@ class HealthReportTest {
                         .toList();
 
         assertThat(rows.stream().map(row -> row.getFirst().replace("`", "")))
-                .containsExactlyElementsOf(
-                        Stream.of(CheckCode.values()).map(CheckCode::name).toList());
+                .containsExactlyElementsOf(HealthChecks.ids().stream().map(CheckId::name).toList());
         assertThat(rows).allSatisfy(row -> assertThat(row).hasSize(6).noneMatch(String::isBlank));
-        Stream.of(CheckCode.values()).map(CheckCode::title).forEach(HealthScene::said);
+        HealthChecks.ids().stream().map(CheckId::title).forEach(HealthScene::said);
     }
 }

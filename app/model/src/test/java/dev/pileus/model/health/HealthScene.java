@@ -10,6 +10,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
+import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -180,40 +181,53 @@ final class HealthScene {
     }
 
     HealthReport report(Instant at) {
+        return ReleasedReports.report(assessment(at));
+    }
+
+    Assessment assessment(Instant at) {
         var image = image();
         var counts = new HashMap<InstanceKey, Integer>();
         if (readsBackups) {
             image.instances().forEach(one -> counts.put(InstanceKey.of(one), 0));
             counts.putAll(backups);
         }
-        return HealthChecks.evaluate(image, new HealthSurvey(facts, counts, ceph.apply(image)), at);
+        return HealthChecks.assess(image, new HealthSurvey(facts, counts, ceph.apply(image)), at);
     }
 
     /// Returns what a check says, such as `error m2, unchecked`, after checking that its texts
     /// exist.
     String outcome(CheckCode code) {
-        var report = report();
+        return outcome(code.name());
+    }
+
+    String outcome(String code) {
+        return outcome(assessment(NOW), code);
+    }
+
+    static String outcome(Assessment report, String code) {
         var words = new ArrayList<String>();
         report.findings().stream()
-                .filter(one -> one.code() == code)
+                .filter(one -> one.code().name().equals(code))
                 .forEach(one -> {
                     Stream.of(one.message(), one.remedy().advice(), one.remedy().label())
                             .forEach(HealthScene::said);
                     words.add(one.severity().word() + " " + one.subject());
                 });
         report.unchecked().stream()
-                .filter(one -> one.code() == code)
+                .filter(one -> one.code().name().equals(code))
                 .forEach(one -> {
                     said(one.reason());
                     words.add("unchecked");
                 });
         report.notApplicable().stream()
-                .filter(one -> one.code() == code)
+                .filter(one -> one.code().name().equals(code))
                 .forEach(one -> {
                     said(one.reason());
                     words.add("does not apply");
                 });
-        report.passed().stream().filter(code::equals).forEach(_ -> words.add("passed"));
+        report.passed().stream()
+                .filter(one -> one.name().equals(code))
+                .forEach(_ -> words.add("passed"));
         return String.join(", ", words);
     }
 

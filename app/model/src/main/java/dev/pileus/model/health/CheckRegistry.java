@@ -1,0 +1,45 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.health.internal.CheckId;
+import java.util.List;
+
+/// Lists the health checks in the order of their reference page. A check keeps no state.
+final class CheckRegistry {
+    /// A new check is appended as `new Entry(new CheckId("CODE", closest), new CodeCheck())`.
+    static final List<Entry> ALL =
+            List.of(
+                    released(CheckCode.MEMBER_OFFLINE, new MemberOfflineCheck()),
+                    released(CheckCode.MEMBER_SILENT, new MemberSilentCheck()),
+                    released(CheckCode.VERSION_SKEW, new VersionSkewCheck()),
+                    released(CheckCode.FEW_VOTERS, new FewVotersCheck()),
+                    released(CheckCode.NO_SPARE_VOTE, new NoSpareVoteCheck()),
+                    released(CheckCode.VOTERS_TOGETHER, new VotersTogetherCheck()),
+                    released(CheckCode.CERT_EXPIRY, new CertExpiryCheck()),
+                    released(CheckCode.CERT_LEFTOVER, new CertLeftoverCheck()),
+                    released(CheckCode.CERT_MISSING, new CertMissingCheck()),
+                    released(CheckCode.TOKEN_FOREVER, new TokenForeverCheck()),
+                    released(CheckCode.CLOCK_SKEW, new ClockSkewCheck()),
+                    released(CheckCode.LEFT_EVACUATED, new LeftEvacuatedCheck()),
+                    released(CheckCode.STRANDED, new StrandedCheck()),
+                    released(CheckCode.NO_TARGET, new NoTargetCheck()),
+                    released(CheckCode.WOULD_STOP, new WouldStopCheck()),
+                    released(CheckCode.VM_NOT_LIVE, new VmNotLiveCheck()),
+                    released(CheckCode.CPU_MIX, new CpuMixCheck()),
+                    released(CheckCode.QEMU_SKEW, new QemuSkewCheck()),
+                    released(CheckCode.HEALING, new HealingCheck()),
+                    released(CheckCode.POOL_FULL, new PoolFullCheck()),
+                    released(CheckCode.HALF_CREATED, new HalfCreatedCheck()),
+                    released(CheckCode.AUTOSTART_FAILED, new AutostartFailedCheck()),
+                    released(CheckCode.BACKUP_PINS, new BackupPinsCheck()),
+                    released(CheckCode.PRIVILEGED, new PrivilegedCheck()),
+                    released(CheckCode.METRICS_OPEN, new MetricsOpenCheck()),
+                    released(CheckCode.CEPH_HEALTH, new CephHealthCheck()));
+
+    record Entry(CheckId id, HealthCheck check) {}
+
+    private CheckRegistry() {}
+
+    private static Entry released(CheckCode code, HealthCheck check) {
+        return new Entry(CheckId.of(code), check);
+    }
+}
