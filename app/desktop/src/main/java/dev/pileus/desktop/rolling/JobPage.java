@@ -1,5 +1,6 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.api.MemberRole;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.members.InstanceTexts;
@@ -7,11 +8,13 @@ import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
     private static final int MOST_ROWS = 6;
+    private static final int MOST_SILENT = 2;
 
     /// The minimum page height in pixels. The side panel with the member list and the pace options
     /// needs it, and is never taller than the page.
@@ -137,8 +141,23 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
                         10,
                         RollingNodes.row(0, count, RollingNodes.gap(), all, none),
                         list,
+                        silence(),
                         when(Job::updates, everyone),
                         when(job -> !job.turnSteps().isEmpty(), pace.node())));
+    }
+
+    /// Says which members do not answer, and since when.
+    private Node silence() {
+        var silent =
+                inputs.members.stream().flatMap(member -> States.silence(member).stream()).toList();
+        var shown = new ArrayList<>(silent.stream().limit(MOST_SILENT).toList());
+        if (silent.size() > MOST_SILENT) {
+            shown.add(Phrase.more(silent.size() - MOST_SILENT));
+        }
+        var note =
+                form().note(() -> new Form.Note(Tone.DANGER, new Phrase.Joined(" ", shown))).node();
+        Form.show(!silent.isEmpty(), note);
+        return note;
     }
 
     private void toggle(MemberImage member) {
@@ -169,6 +188,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         Line() {
             setPrefWidth(0);
             box.setMnemonicParsing(false);
+            box.setMinWidth(USE_PREF_SIZE);
             box.setFocusTraversable(false);
             box.setOnAction(_ -> toggle(getItem()));
             lifetime.follow(inputs.ticked, _ -> showTick());
@@ -182,12 +202,25 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
             if (!empty && member != null) {
                 box.setId("rolling-member-" + member.name());
                 box.setText(member.name());
-                facts.setText(
-                        messages.text(RunWords.role(MemberRun.Role.of(member.member())))
-                                + " · "
-                                + member.member().failureDomain());
+                showFacts(member);
                 showTick();
             }
+        }
+
+        /// Shows the member's role and failure domain, or its status if it is not in service.
+        private void showFacts(MemberImage member) {
+            var tone = States.tone(member);
+            var role =
+                    member.member().roles().contains(MemberRole.DATABASE_CLIENT)
+                                    && MemberRun.Role.of(member.member()) == MemberRun.Role.SPARE
+                            ? MemberRole.DATABASE_CLIENT
+                            : messages.text(RunWords.role(MemberRun.Role.of(member.member())));
+            facts.setText(
+                    role
+                            + " · "
+                            + (tone == Tone.OK
+                                    ? member.member().failureDomain()
+                                    : messages.text(States.name(member))));
         }
 
         private void showTick() {

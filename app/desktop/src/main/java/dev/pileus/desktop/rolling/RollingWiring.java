@@ -13,6 +13,7 @@ import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
@@ -58,6 +59,8 @@ public final class RollingWiring implements AutoCloseable {
     /// @param directory the console's configuration directory, which holds the saved runs
     public static RollingWiring offer(ClusterContext cluster, Path directory, InstantSource time) {
         var connection = cluster.connection();
+        var watched = new AtomicReference<>(cluster.image());
+        cluster.lifetime().follow(cluster.cluster().image(), watched::set);
         return new RollingWiring(
                 new RollingContext(
                         cluster.shell(),
@@ -66,7 +69,7 @@ public final class RollingWiring implements AutoCloseable {
                         () -> connection.mark().readOnly(),
                         cluster.plans()::productionQuestion,
                         cluster.lifetime()),
-                () -> RollingRunner.of(connection, directory, time));
+                () -> RollingRunner.of(connection, directory, time, watched::get));
     }
 
     private Node open(Messages messages, Lifetime shown) {

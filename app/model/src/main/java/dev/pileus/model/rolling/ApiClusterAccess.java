@@ -14,13 +14,16 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -50,8 +53,18 @@ final class ApiClusterAccess implements ClusterAccess {
     private final PlanRunner runner;
     private final RunStore store;
     private final InstantSource time;
+    private final Supplier<ClusterImage> watched;
 
     ApiClusterAccess(ClusterConnection connection, RunStore store, InstantSource time) {
+        this(connection, store, time, ClusterImage::nothing);
+    }
+
+    ApiClusterAccess(
+            ClusterConnection connection,
+            RunStore store,
+            InstantSource time,
+            Supplier<ClusterImage> watched) {
+        this.watched = watched;
         api = connection.api();
         cephServices = connection.cephServices();
         runner = PlanRunner.of(connection);
@@ -64,7 +77,8 @@ final class ApiClusterAccess implements ClusterAccess {
         try {
             var parts = EnumSet.copyOf(HealthChecks.PARTS);
             parts.add(UnreadPart.Part.PROFILES);
-            var image = FreshImage.read(api, parts, PROBE, time);
+            var image =
+                    EarlierSilence.addTo(FreshImage.read(api, parts, PROBE, time), watched.get());
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {

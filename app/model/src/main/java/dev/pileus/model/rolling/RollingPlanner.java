@@ -123,11 +123,16 @@ final class RollingPlanner {
                                                         Names.of(unknown))));
     }
 
-    /// Creates each member's pending steps. The backup goes to the first member that is not handled
-    /// by hand, or else to the first member.
+    /// Creates each member's pending steps. The backup goes to the first member that answers,
+    /// preferably one that is not handled by hand.
     private List<MemberRun> members(List<String> names) {
         var phases = request.phases();
-        var backsUp = names.stream().min(Comparator.comparing(request::isByHand)).orElse("");
+        var backsUp =
+                names.stream()
+                        .min(
+                                Comparator.comparing((String name) -> !survey.answers(name))
+                                        .thenComparing(request::isByHand))
+                        .orElse("");
         var members = new ArrayList<MemberRun>();
         for (var name : names) {
             var steps = new HashMap<Step, StepState>();

@@ -45,8 +45,20 @@ public final class RollingRunner implements RollingControl {
     /// @param directory the console's configuration directory
     public static RollingRunner of(
             ClusterConnection connection, Path directory, InstantSource time) {
+        return of(connection, directory, time, ClusterImage::nothing);
+    }
+
+    /// Creates the runner of a connection whose cluster is being watched.
+    ///
+    /// @param watched returns the newest live image, on any thread; it tells since when a member
+    ///   has been silent
+    public static RollingRunner of(
+            ClusterConnection connection,
+            Path directory,
+            InstantSource time,
+            Supplier<ClusterImage> watched) {
         var store = RunStore.of(directory, connection);
-        var cluster = new ApiClusterAccess(connection, store, time);
+        var cluster = new ApiClusterAccess(connection, store, time, watched);
         return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
     }
 

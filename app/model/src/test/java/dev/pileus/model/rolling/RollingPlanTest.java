@@ -133,4 +133,14 @@ class RollingPlanTest {
         assertThat(FakeConsole.texts(RollingPlan.of(request, scene.image()).obstacles()))
                 .contains("same host");
     }
+
+    @Test
+    void plansTheBackupOnAMemberThatAnswers() {
+        scene.justSilent("m2", "m3", "m4", "m5");
+
+        assertThat(plan(Job.UPDATE, ALL).members())
+                .filteredOn(member -> member.step(MemberRun.Step.BACKUP).isPresent())
+                .extracting(MemberRun::name)
+                .containsExactly("m1");
+    }
 }
