@@ -54,6 +54,22 @@ final class JobInputs {
         rebootMinutes.set(String.valueOf(Math.max(1, limits.reboot().toMinutes())));
     }
 
+    /// Takes over the job, pace and limits of a wizard that was closed without starting a run.
+    void restore(JobInputs draft) {
+        kind.set(draft.kind.get());
+        evacuate.set(draft.evacuate.get());
+        byDomain.set(draft.byDomain.get());
+        ask.set(draft.ask.get());
+        mode.set(draft.mode.get());
+        settleSeconds.set(draft.settleSeconds.get());
+        rebootMinutes.set(draft.rebootMinutes.get());
+    }
+
+    /// Returns the ticked members; empty if all are ticked.
+    List<String> selection() {
+        return ticked.get().containsAll(names()) ? List.of() : List.copyOf(ticked.get());
+    }
+
     List<Observable> typed() {
         return List.of(kind, evacuate, ticked, byDomain, ask, mode, settleSeconds, rebootMinutes);
     }

@@ -48,6 +48,9 @@ final class RollingSession {
     /// Whether a request of the user is under way.
     final BooleanProperty busy = new SimpleBooleanProperty();
 
+    /// The input of the last wizard, until it starts a run.
+    Optional<RollingWorkflow.Draft> draft = Optional.empty();
+
     private final RollingContext context;
     private final Supplier<RollingControl> factory;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();

@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.repair.internal.SavedCommands;
 import dev.pileus.model.rolling.HostAccess;
@@ -9,6 +10,7 @@ import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -31,6 +33,9 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     private final HostInputs hosts;
     private final BooleanProperty acknowledged = new SimpleBooleanProperty();
 
+    /// The input of a wizard, which outlives it.
+    record Draft(JobInputs job, HostInputs hosts) {}
+
     sealed interface Page {
         record Members() implements Page {}
 
@@ -43,7 +48,7 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         record Checks(RollingPlan plan, List<Remark> unreached) implements Page {}
     }
 
-    /// Creates the wizard, prefilled from the last run if there is one.
+    /// Creates the wizard, prefilled from the draft, or else from the last run.
     ///
     /// @param members the members to tick; empty for all
     /// @param started runs when the run is saved and under way
@@ -57,25 +62,32 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         this.session = session;
         this.started = started;
         var image = context.image().getValue();
+        var draft = session.draft;
         var last = session.run.get().map(RunState::request);
         job =
                 new JobInputs(
                         image,
-                        members,
+                        members.isEmpty()
+                                ? draft.map(kept -> kept.job().selection()).orElse(members)
+                                : members,
                         last.map(RollingRequest::limits).orElse(RollingRequest.Limits.USUAL));
-        hosts =
-                new HostInputs(
-                        last.map(RollingRequest::access)
-                                .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
-                        last.map(RollingRequest::commands)
-                                .map(saved ->
-                                        SavedCommands.withCurrentDefaults(
-                                                saved, image.server().product()))
-                                .orElseGet(() -> HostCommands.usual(image.server().product())));
+        draft.map(Draft::job).ifPresent(job::restore);
+        hosts = draft.map(Draft::hosts).orElseGet(() -> proposedHosts(last, image));
+        session.draft = Optional.of(new Draft(job, hosts));
         watch(job.typed());
         watch(hosts.typed());
         observe(acknowledged);
         context.production().get().ifPresent(this::askFirst);
+    }
+
+    private static HostInputs proposedHosts(Optional<RollingRequest> last, ClusterImage image) {
+        return new HostInputs(
+                last.map(RollingRequest::access)
+                        .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
+                last.map(RollingRequest::commands)
+                        .map(saved ->
+                                SavedCommands.withCurrentDefaults(saved, image.server().product()))
+                        .orElseGet(() -> HostCommands.usual(image.server().product())));
     }
 
     @Override
@@ -199,7 +211,10 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
                             runner.start(plan, production);
                             return plan;
                         }),
-                _ -> started.run());
+                _ -> {
+                    session.draft = Optional.empty();
+                    started.run();
+                });
     }
 
     @Override

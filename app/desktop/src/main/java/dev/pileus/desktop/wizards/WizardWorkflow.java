@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
+import javafx.beans.WeakInvalidationListener;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -155,7 +156,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// and clears the error.
     protected final void watch(List<? extends Observable> typed) {
         causes.addAll(typed);
-        typed.forEach(input -> input.addListener(changed));
+        // Listens weakly, since a draft may keep the inputs after the wizard has closed.
+        typed.forEach(input -> input.addListener(new WeakInvalidationListener(changed)));
     }
 
     /// Registers a value that is not user input, such as the cluster state. A change of it updates

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
@@ -141,5 +142,27 @@ class RollingWizardIT {
 
         console.awaitSaid("This connection is marked read-only");
         assertThat(FxThread.ask(() -> console.shell().dialog().get())).isEmpty();
+    }
+
+    @Test
+    void keepsItsInputWhenItIsClosedAndShowsWhoIsSilentByThen() {
+        open("1440x900");
+        start(new Entity.Member("node2"));
+        console.type("#rolling-settle", "7");
+        console.click("#wizard-next");
+        console.type("#rolling-command-reboot", "restart-host {member}");
+        console.click("#wizard-cancel");
+        console.show(SampleCluster.image());
+
+        start(new Entity.Console());
+
+        console.awaitSaid("1 of 6 members");
+        console.awaitSaid("node6 does not answer; last seen");
+        console.photograph("rolling-wizard-silent");
+        console.click("#wizard-next");
+        console.awaitSaid("restart-host node2");
+        console.click("#wizard-next");
+        console.awaitClickable("#rolling-check-again");
+        assertThat(window.control.planned.getLast().limits().settle()).hasSeconds(7);
     }
 }
