@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.request.internal.OwnWorkGuard;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 
@@ -24,14 +25,20 @@ public sealed interface ChangeRequest
     Entity subject();
 
     /// Computes the plan to show and run, without asking a server. It has an obstacle if the
-    /// request needs an administrator and the console's certificate is restricted.
+    /// request needs an administrator and the console's certificate is restricted, or if it
+    /// conflicts with a rolling maintenance or a repair.
     default PlannedChange plan(ClusterImage image, PlanningContext context) {
         var draft = draft(image, context);
-        return needsAdministrator() && image.isRestricted() ? new RestrictedPlan(draft) : draft;
+        if (needsAdministrator() && image.isRestricted()) {
+            return RefusedPlan.restricted(draft);
+        }
+        return OwnWorkGuard.refusal(this, image)
+                .<PlannedChange>map(why -> new RefusedPlan(draft, why, false))
+                .orElse(draft);
     }
 
-    /// Computes the plan without the check for a restricted certificate. For previews only; run the
-    /// result of [#plan].
+    /// Computes the plan without the obstacles that [#plan] adds. For previews only; run the result
+    /// of [#plan].
     PlannedChange draft(ClusterImage image, PlanningContext context);
 
     /// Returns whether servers always refuse the request to a client that is restricted to

@@ -1,0 +1,103 @@
+package dev.pileus.model.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.MarkedImages;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.plan.internal.RunProgress;
+import dev.pileus.model.plan.internal.RunProgress.Stage;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnWorkGuardTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+    private static final ChangeRequest RESTORE =
+            new MemberRequest.Restore("m2", RestoreMode.EVERYTHING, "");
+    private static final ChangeRequest REMOVE = new MemberRequest.Remove("m2");
+    private final Scene scene =
+            Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
+                    .administered()
+                    .running("m1", "web");
+
+    @ParameterizedTest
+    @CsvSource({
+        "REBOOT, false, true",
+        "REBOOT, true, true",
+        "RESTORE, false, true",
+        "RESTORE, true, false"
+    })
+    void refusesARestoreUnlessTheRunIsPausedWithTheHostUp(
+            Stage stage, boolean paused, boolean refused) {
+        scene.status("Evacuated", "m2");
+        var plan = RESTORE.plan(during(stage, paused), PlanningContext.of(""));
+
+        assertThat(plan.obstacles()).hasSize(refused ? 1 : 0);
+        assertThat(plan.sheet(ENGLISH).commands().isEmpty()).isEqualTo(refused);
+    }
+
+    @Test
+    void keepsInstancesOffTheMemberInTurnOnly() {
+        var image = during(Stage.COMMAND, false);
+        var web = List.of(new InstanceKey("default", "web"));
+
+        assertThat(obstacles(new InstanceRequest.Move(web, "m2"), image))
+                .contains("m2 running the command, 1 of 3", "me@here");
+        assertThat(obstacles(new InstanceRequest.Move(web, "m3"), image)).isEmpty();
+    }
+
+    @Test
+    void removesNoOtherMemberWhileOneIsAboutToGoDown() {
+        assertThat(obstacles(new MemberRequest.Remove("m3"), during(Stage.REBOOT, false)))
+                .contains("m2 rebooting");
+    }
+
+    @Test
+    void removesAMemberThatStaysDeadOnlyOnceTheRunHasPaused() {
+        scene.status("Evacuated", "m2").silent("m2");
+
+        assertThat(obstacles(REMOVE, during(Stage.REBOOT, false))).contains("rebooting");
+        assertThat(obstacles(REMOVE, during(Stage.REBOOT, true))).isEmpty();
+    }
+
+    @Test
+    void aLockWithoutProgressMayConcernAnyMember() {
+        assertThat(obstacles(RESTORE, scene.profile(RunProgress.PROFILE).image()))
+                .contains("under way");
+    }
+
+    @Test
+    void aLeftOutMemberCanOnlyBeRemovedByForce() {
+        scene.status("Evacuated", "m2").member("m2", "config", Map.of(OwnWork.LEFT_OUT, "m1"));
+        assertThat(obstacles(REMOVE, scene.image())).contains("Stop its daemon");
+
+        var image = scene.silent("m2").image();
+        assertThat(obstacles(RESTORE, image))
+                .contains("Never start")
+                .doesNotContain("start it first");
+        assertThat(obstacles(REMOVE, image)).isEmpty();
+    }
+
+    private ClusterImage during(Stage stage, boolean paused) {
+        var image = scene.image();
+        return MarkedImages.locked(
+                image, MarkedImages.turn(stage, "m2", paused, image.takenAt()).config());
+    }
+
+    private static String obstacles(ChangeRequest request, ClusterImage image) {
+        return request.plan(image, PlanningContext.of("")).obstacles().stream()
+                .map(one -> one.sentences().in(ENGLISH))
+                .collect(Collectors.joining());
+    }
+}
