@@ -11,6 +11,8 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
@@ -70,6 +72,8 @@ public final class ConnectOptions {
         var cluster = connect(invocation, target().orElse(otherwise));
         var connection = cluster.connection();
         connection.mark(new ClusterMarks(cluster.book(), cluster.connector()).of(connection));
+        new HistoryFolder(invocation.directory())
+                .recordWork(connection, ClusterImage::nothing, invocation.clock());
         return cluster;
     }
 

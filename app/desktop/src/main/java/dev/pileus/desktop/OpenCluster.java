@@ -99,6 +99,7 @@ final class OpenCluster implements AutoCloseable {
         var history = History.of(live, services.time(), REMEMBERED);
         var folder = new HistoryFolder(services.book().directory());
         recording = new ClusterRecording(folder, connection, live, services.time());
+        folder.recordWork(connection, live::image, services.time());
         recorded = new ClusterHistory(shell, tasks, lifetime);
         var api = connection.api();
         plans =
@@ -127,6 +128,7 @@ final class OpenCluster implements AutoCloseable {
         lifetime.atEnd(history::close);
         var feed = new ActivityFeed(activity, shown);
         feed.follow(operations, history, lifetime);
+        feed.follow(connection.workEvents(), services.time(), lifetime);
         new HistoryView(recorded, lifetime).offer(feed, services.time().instant());
         var cancelling =
                 new Cancelling(

@@ -4,20 +4,28 @@ import dev.pileus.api.Certificate;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.history.History;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.RecordedEntry;
+import dev.pileus.model.history.internal.WorkEntries;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Keeps the activity pane in sync with a cluster's running operations and event history.
 public final class ActivityFeed {
+    private static final int OWN_EVENTS = 200;
+
+    private final Deque<RecordedEntry> own = new ArrayDeque<>();
     private final Activity activity;
     private final ShownCluster cluster;
     private List<Activity.PastEvent> present = List.of();
@@ -43,6 +51,26 @@ public final class ActivityFeed {
         lifetime.atEnd(happened::close);
         show(operations.operations());
         showHistory(history.entries());
+    }
+
+    /// Lists the console's own work among the events, until `lifetime` ends.
+    public void follow(WorkEvents work, InstantSource time, Lifetime lifetime) {
+        work.subscribe(event -> {
+            var entry = WorkEntries.entry(event, time.instant(), text -> text);
+            FxThread.later(() -> {
+                if (!lifetime.hasEnded()) {
+                    showOwn(entry);
+                }
+            });
+        });
+    }
+
+    private void showOwn(RecordedEntry entry) {
+        own.addFirst(entry);
+        if (own.size() > OWN_EVENTS) {
+            own.removeLast();
+        }
+        showEvents();
     }
 
     /// Returns a thread-safe trigger that queues `update` on the FX thread, unless it is queued
@@ -79,8 +107,18 @@ public final class ActivityFeed {
         showEvents();
     }
 
+    /// Inserts the console's own events by time, and keeps the others in their order of arrival.
     private void showEvents() {
-        activity.events().setAll(Stream.concat(present.stream(), earlier.stream()).toList());
+        var rows = new ArrayList<>(present);
+        int index = 0;
+        for (var entry : own) {
+            while (index < rows.size() && rows.get(index).at().isAfter(entry.at())) {
+                index++;
+            }
+            rows.add(index++, HistoryTexts.row(entry));
+        }
+        rows.addAll(earlier);
+        activity.events().setAll(rows);
     }
 
     private void show(List<RunningOperation> rows) {

@@ -5,6 +5,7 @@ import static dev.pileus.desktop.history.RecentChanges.label;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Gap;
+import dev.pileus.model.history.internal.WorkEntries;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,7 @@ final class EntryDetails {
         body.getChildren().clear();
         selected.ifPresent(entry -> {
             body.getChildren().addAll(heading(entry), wrapped(facts(entry), "history-quiet"));
-            if (!entry.changes().isEmpty()) {
+            if (!WorkEntries.settings(entry).isEmpty()) {
                 body.getChildren().add(values(entry));
                 return;
             }

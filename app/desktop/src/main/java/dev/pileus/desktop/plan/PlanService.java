@@ -74,7 +74,7 @@ public final class PlanService {
         this.tasks = tasks;
         this.connection = connection;
         this.planning = PlanningContext.of(remote);
-        this.runner = new PlanRunner(connection.api(), connection::mark);
+        this.runner = PlanRunner.of(connection);
         this.refresh = refresh;
         this.lifetime = lifetime;
         this.notices = new PlanNotices(shell, running, lifetime);

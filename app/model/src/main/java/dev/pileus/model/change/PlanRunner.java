@@ -3,8 +3,11 @@ package dev.pileus.model.change;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.WorkEvents;
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -17,17 +20,24 @@ import java.util.function.Supplier;
 public final class PlanRunner {
     private final ServerApi server;
     private final Supplier<ConnectionMark> mark;
+    private final WorkEvents events;
 
     /// Creates the runner of one connection.
     ///
     /// @param mark returns the connection's current purpose and read-only flag
     public PlanRunner(ServerApi server, Supplier<ConnectionMark> mark) {
+        this(server, mark, new WorkEvents());
+    }
+
+    private PlanRunner(ServerApi server, Supplier<ConnectionMark> mark, WorkEvents events) {
+        this.events = events;
         this.server = server;
         this.mark = mark;
     }
 
+    /// Creates a runner whose failed plans and repairs appear in the cluster's history.
     public static PlanRunner of(ClusterConnection connection) {
-        return new PlanRunner(connection.api(), connection::mark);
+        return new PlanRunner(connection.api(), connection::mark, connection.workEvents());
     }
 
     /// Gives a plan access to the server. Only the runner can create a permit, so no caller can
@@ -87,9 +97,40 @@ public final class PlanRunner {
     /// holds the [#refusals].
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
-        return refusals.isEmpty()
-                ? plan.run(new Permit(server), progress)
-                : Outcome.failed(refusals);
+        if (!refusals.isEmpty()) {
+            return Outcome.failed(refusals);
+        }
+        Outcome outcome;
+        try {
+            outcome = plan.run(new Permit(server), progress);
+        } catch (RuntimeException thrown) {
+            events.publish(failure(plan).withError(ErrorTexts.of(thrown)));
+            throw thrown;
+        }
+        if (!outcome.isDone()) {
+            var reason = outcome.remarks().getFirst();
+            events.publish(
+                    failure(plan)
+                            .withDetail(reason.headline())
+                            .withError(ErrorTexts.reason(reason.detail())));
+        } else if (plan instanceof HostChange) {
+            events.publish(
+                    WorkEvent.of(
+                                    "repaired",
+                                    Tone.CAUTION,
+                                    Phrase.of("ownwork.event.repaired", title(plan)))
+                            .withDetail(outcome.remarks().getFirst().sentences()));
+        }
+        return outcome;
+    }
+
+    private static WorkEvent failure(PlannedChange plan) {
+        return WorkEvent.of(
+                "plan-failed", Tone.DANGER, Phrase.of("ownwork.event.failed", title(plan)));
+    }
+
+    private static Phrase title(PlannedChange plan) {
+        return new Phrase.Told(messages -> plan.sheet(messages).title());
     }
 
     /// Runs a plan like [#run], but without progress reports, and throws on failure so that the

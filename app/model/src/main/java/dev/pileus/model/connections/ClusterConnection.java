@@ -8,6 +8,7 @@ import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.session.LocalCephServices;
 import dev.pileus.cloud.session.TlsCephServices;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.LiveCluster;
@@ -31,6 +32,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final ServerTrust.Renewable trust;
     private final Server server;
     private final CephServices cephServices;
+    private final WorkEvents workEvents = new WorkEvents();
     private volatile ConnectionMark mark;
 
     /// The connection settings with the pinned fingerprint and certificate authority that currently
@@ -94,6 +96,11 @@ public final class ClusterConnection implements AutoCloseable {
 
     public ServerApi api() {
         return client;
+    }
+
+    /// Returns the reports of what the console does through this connection. Not API.
+    public WorkEvents workEvents() {
+        return workEvents;
     }
 
     /// Returns the client for the Ceph services that Pileus has set up on the members. It ignores

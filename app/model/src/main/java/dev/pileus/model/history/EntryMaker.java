@@ -10,6 +10,7 @@ import dev.pileus.model.history.RecordedEntry.Author;
 import dev.pileus.model.history.RecordedEntry.Content;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
 import dev.pileus.model.operations.OperationWork;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
@@ -47,12 +48,13 @@ final class EntryMaker {
                 : subject;
     }
 
-    RecordedEntry event(Instant at, Event event, Lifecycle lifecycle, HistorySubject subject) {
+    RecordedEntry event(
+            Instant at, Event event, Lifecycle lifecycle, String action, HistorySubject subject) {
         var entry =
                 RecordedEntry.of(
                         at,
                         tone(History.severity(lifecycle.action())),
-                        new RecordedEntry.Reported(lifecycle.action()),
+                        new RecordedEntry.Reported(action),
                         shown(subject));
         if (LOCAL.contains(subject.kind()) && !event.location().equals("none")) {
             entry = entry.on(event.location());
@@ -77,8 +79,7 @@ final class EntryMaker {
     }
 
     /// Converts an observed change, such as a new leader, to a history entry. Returns empty for a
-    /// lifecycle event, which is recorded separately, and for a restored connection, which the
-    /// entry of the recording gap reports.
+    /// restored connection, which the entry of the recording gap reports.
     Optional<RecordedEntry> notice(Instant at, Observer.Notice notice, ClusterImage image) {
         Optional<Content> content =
                 switch (notice.occurrence()) {
@@ -93,16 +94,26 @@ final class EntryMaker {
                     case Occurrence.ConnectionLost(var trouble) ->
                             Optional.of(
                                     new RecordedEntry.LinkLoss(SecretFilter.text(trouble.words())));
-                    case Occurrence.ConnectionBack _, Occurrence.Told _ -> Optional.empty();
+                    case Occurrence.Told(var action) ->
+                            Optional.of(new RecordedEntry.Reported(action));
+                    case Occurrence.ConnectionBack _ -> Optional.empty();
                 };
         return content.map(
                 what -> RecordedEntry.of(at, tone(notice.severity()), what, notice.subject()));
     }
 
-    private static FailedOperation failure(OperationWork work, String error, ClusterImage image) {
+    /// Returns the settings of the server, the pools and the profiles, which an error may quote.
+    static List<Map<String, String>> sharedSettings(ClusterImage image) {
         var settings = new ArrayList<>(List.of(image.server().config()));
         image.definitions().pools().forEach(pool -> settings.add(pool.config()));
-        image.definitions().profiles().forEach(profile -> settings.add(profile.config()));
+        image.definitions().profiles().stream()
+                .filter(profile -> !profile.name().equals(RunProgress.PROFILE))
+                .forEach(profile -> settings.add(profile.config()));
+        return settings;
+    }
+
+    private static FailedOperation failure(OperationWork work, String error, ClusterImage image) {
+        var settings = new ArrayList<>(sharedSettings(image));
         if (work instanceof OperationWork.OnInstance(var _, InstanceKey key)) {
             image.instance(key).map(Instance::config).ifPresent(settings::add);
         }

@@ -89,6 +89,16 @@ final class EntryTable {
                         Sql.json(entry.changes())));
     }
 
+    /// Returns whether an entry of the same time and content is stored.
+    static boolean contains(Connection database, RecordedEntry entry) throws SQLException {
+        return Sql.number(
+                        database,
+                        "SELECT count(*) FROM entry WHERE at = ? AND content = ?",
+                        entry.at().toEpochMilli(),
+                        Sql.json(entry.content()))
+                > 0;
+    }
+
     /// Returns a page of the history entries that are older than `last` and match the query's
     /// filters, newest first. Ignores the query's search words.
     static List<RecordedEntry> page(

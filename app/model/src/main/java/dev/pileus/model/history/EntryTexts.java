@@ -9,6 +9,7 @@ import dev.pileus.model.history.RecordedEntry.Observed;
 import dev.pileus.model.history.RecordedEntry.Reported;
 import dev.pileus.model.history.RecordedEntry.StatusChange;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.history.internal.WorkEntries;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class EntryTexts {
     public static Phrase title(RecordedEntry entry) {
         var name = name(entry.subject());
         return switch (entry.content()) {
+            case Reported _ when WorkEntries.isWork(entry) -> WorkEntries.title(entry);
             case Reported(var action) -> event(action, name);
             case Observed(var type) -> difference(entry.subject(), type);
             case StatusChange(var _, var after, var _) ->
@@ -94,6 +96,10 @@ public final class EntryTexts {
         }
         return switch (entry.content()) {
             case StatusChange _, LeaderChange _, LinkLoss _ -> Phrase.verbatim("");
+            case Reported _ when WorkEntries.isWork(entry) -> Phrase.verbatim("Pileus");
+            case Reported(var action)
+                    when action.equals(EventNames.SILENT) || action.equals(EventNames.ANSWERS) ->
+                    Phrase.verbatim("");
             case Gap gap when gap.counts().isEmpty() -> Phrase.verbatim("");
             default -> Phrase.of("history.unknown");
         };
@@ -143,6 +149,8 @@ public final class EntryTexts {
 
     private static List<Phrase> parts(RecordedEntry entry) {
         return switch (entry.content()) {
+            case Reported _ when WorkEntries.isWork(entry) ->
+                    WorkEntries.detail(entry).stream().toList();
             case Reported _, Observed _ ->
                     entry.changes().stream().map(EntryTexts::change).toList();
             case LeaderChange(var before) -> List.of(Phrase.of("activity.led", before));

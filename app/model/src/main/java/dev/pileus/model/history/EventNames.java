@@ -1,7 +1,9 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -10,6 +12,11 @@ public final class EventNames {
     private static final Pattern DIGEST =
             Pattern.compile("(?<![0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])");
 
+    /// The actions under which an outage is reported that the member's status does not show.
+    static final String SILENT = "cluster-member-silent";
+
+    static final String ANSWERS = "cluster-member-answers";
+
     /// The lifecycle actions that have a message of their own, instead of one composed of a noun
     /// and a verb.
     static final Set<String> WHOLE =
@@ -17,7 +24,11 @@ public final class EventNames {
                     "cluster-member-restored",
                     "instance-exec",
                     "instance-console",
-                    "instance-ready");
+                    "instance-ready",
+                    SILENT,
+                    ANSWERS,
+                    "rolling-locked",
+                    "rolling-released");
 
     static final Set<String> NOUNS =
             Set.of(
@@ -74,6 +85,20 @@ public final class EventNames {
                     "updated");
 
     private EventNames() {}
+
+    /// Returns the action under which a lifecycle event is listed. Events of the profile that locks
+    /// the cluster are named for the rolling maintenance; its updates are omitted.
+    static Optional<String> listed(String action, HistorySubject subject) {
+        if (!subject.name().equals(RunProgress.PROFILE)) {
+            return Optional.of(action);
+        }
+        return switch (action) {
+            case "profile-created" -> Optional.of("rolling-locked");
+            case "profile-deleted" -> Optional.of("rolling-released");
+            case "profile-updated" -> Optional.empty();
+            default -> Optional.of(action);
+        };
+    }
 
     /// Returns "Instance started" for `instance-started`. An unknown action keeps its English
     /// words.

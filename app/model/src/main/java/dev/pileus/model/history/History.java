@@ -76,15 +76,20 @@ public final class History implements AutoCloseable {
     }
 
     void hear(Event event) {
-        event.lifecycle().ifPresent(lifecycle -> add(event, lifecycle));
+        event.lifecycle()
+                .ifPresent(lifecycle -> {
+                    var subject = HistorySubject.of(lifecycle.source(), event.project());
+                    EventNames.listed(lifecycle.action(), subject)
+                            .ifPresent(action -> add(event, lifecycle, action, subject));
+                });
     }
 
-    private void add(Event event, Lifecycle lifecycle) {
+    private void add(Event event, Lifecycle lifecycle, String action, HistorySubject subject) {
         add(
                 event.timestamp().equals(Instant.EPOCH) ? time.instant() : event.timestamp(),
                 severity(lifecycle.action()),
-                new Occurrence.Told(lifecycle.action()),
-                HistorySubject.of(lifecycle.source(), event.project()),
+                new Occurrence.Told(action),
+                subject,
                 event.location(),
                 Optional.ofNullable(lifecycle.requestor()));
     }
@@ -143,7 +148,7 @@ public final class History implements AutoCloseable {
 
     /// What a history entry reports: a lifecycle event, or a change that the console has observed.
     public sealed interface Occurrence {
-        /// The server sent a lifecycle event.
+        /// The server sent a lifecycle event, or the console saw an outage begin or end.
         ///
         /// @param action e.g. `instance-migrated`; the list is open
         record Told(String action) implements Occurrence {}

@@ -3,6 +3,7 @@ package dev.pileus.model.history;
 import dev.pileus.api.Json;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.history.internal.WorkEntries;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class HistoryExport {
         json.put("id", entry.id());
         json.putAll(fields(entry));
         json.put("identity", entry.author().identity());
-        json.put("changes", entry.changes());
+        json.put("changes", WorkEntries.settings(entry));
         json.put("message", EntryTexts.message(entry));
         if (entry.content() instanceof Gap gap) {
             json.put("since", gap.since().toString());
@@ -154,7 +155,7 @@ public final class HistoryExport {
                                 .collect(Collectors.joining("\n"))
                         : EntryTexts.message(entry);
         var changes =
-                entry.changes().isEmpty()
+                WorkEntries.settings(entry).isEmpty()
                         ? List.of(new ValueChange("", "", "", false))
                         : entry.changes();
         var common = fields(entry).values();

@@ -1,6 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.trust.files.AtomicFile;
@@ -10,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,30 @@ public final class HistoryFolder {
     public Optional<HistoryStore> find(SavedConnection connection) {
         var pinned = connection.pin().map(pin -> certificate(pin.hex(), ""));
         return first(Stream.concat(addresses(connection), pinned.stream())).map(this::store);
+    }
+
+    /// Adds the rolling maintenance, the repairs and the failed plans of a connection to the
+    /// cluster's history, if this computer has one. Does not block.
+    ///
+    /// @param image returns the newest state of the cluster, or [ClusterImage#nothing]
+    public void recordWork(
+            ClusterConnection connection, Supplier<ClusterImage> image, InstantSource time) {
+        connection
+                .workEvents()
+                .subscribe(event -> {
+                    var now = image.get();
+                    storeOf(connection, now)
+                            .ifPresent(store ->
+                                    new WorkRecorder(store.file(), now)
+                                            .record(event, time.instant()));
+                });
+    }
+
+    private Optional<HistoryStore> storeOf(ClusterConnection connection, ClusterImage image) {
+        var name = certificate(connection.server().environment().certificateFingerprint(), "");
+        return image.isRead()
+                ? Optional.of(of(image))
+                : find(connection.connection()).or(() -> lookUp(name).map(this::store));
     }
 
     /// Maps the cluster's current identifiers (its certificates) and the connection's addresses to

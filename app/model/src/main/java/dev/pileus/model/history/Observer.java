@@ -6,6 +6,7 @@ import dev.pileus.model.history.History.HistoryEntry.Severity;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.OperationWork.OperationStage;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.ClusterUpdate;
 import dev.pileus.model.store.ClusterUpdate.Change;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// comparing successive cluster states. Not thread-safe.
 final class Observer {
     private final Set<String> failedOperations = new HashSet<>();
+
+    /// The members in an outage that their status has not shown.
+    private final Set<String> away = new HashSet<>();
+
     private Optional<String> leader = Optional.empty();
     private @Nullable Link link;
 
@@ -37,6 +42,12 @@ final class Observer {
                 .filter(change -> !isTold(change, image))
                 .map(Observer::turned)
                 .forEach(notices::add);
+        update.delta().members().removed().forEach(member -> away.remove(member.name()));
+        var work = OwnWork.of(image);
+        update.delta()
+                .members()
+                .changed()
+                .forEach(change -> outage(change, work).ifPresent(notices::add));
         leader(image).ifPresent(notices::add);
         failures(image).forEach(notices::add);
         return notices;
@@ -71,6 +82,31 @@ final class Observer {
                 && (change.after().condition().inMaintenance()
                         || change.before().condition().inMaintenance())
                 && change.after().condition() != MemberStatus.OFFLINE;
+    }
+
+    /// Detects the start and the end of an outage under a status such as Evacuated, which servers
+    /// report in place of Offline.
+    private Optional<Notice> outage(Change<MemberImage> change, OwnWork work) {
+        var member = change.after();
+        var subject = HistorySubject.member(member.name());
+        if (isHiddenOutage(change.before())) {
+            away.add(member.name());
+        }
+        if (isHiddenOutage(member) && away.add(member.name())) {
+            var severity = work.expectsOutage(member.name()) ? Severity.INFO : Severity.ERROR;
+            return Optional.of(
+                    new Notice(severity, new Occurrence.Told(EventNames.SILENT), subject));
+        }
+        return member.answers() && away.remove(member.name())
+                ? Optional.of(
+                        new Notice(Severity.GOOD, new Occurrence.Told(EventNames.ANSWERS), subject))
+                : Optional.empty();
+    }
+
+    private static boolean isHiddenOutage(MemberImage member) {
+        return member.isSilent()
+                && member.condition() != MemberStatus.OFFLINE
+                && member.condition() != MemberStatus.ONLINE;
     }
 
     private static Notice turned(Change<MemberImage> change) {

@@ -5,6 +5,8 @@ import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.RecordedPeriod.Ending;
+import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.ClusterDelta;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.ClusterUpdate;
@@ -106,14 +108,18 @@ final class PeriodWriter {
             if (lifecycle.isPresent()) {
                 var subject = HistorySubject.keyed(lifecycle.get().source(), event.project());
                 var at = heard.at().isBefore(start) ? start : heard.at();
-                var entry = maker.event(at, event, lifecycle.get(), subject);
-                joiner.hear(database, subject, entry, event.location());
+                var action = EventNames.listed(lifecycle.get().action(), subject);
+                if (action.isPresent()) {
+                    var entry = maker.event(at, event, lifecycle.get(), action.get(), subject);
+                    joiner.hear(database, subject, entry, event.location());
+                }
             }
         }
         if (!(image.link() instanceof Link.Connected link && link.live())) {
             deafUntil = now.plus(CATCHING_UP);
         }
         var update = new ClusterUpdate(newest, ClusterDelta.between(image, newest));
+        recordRun(database, now, newest);
         image = newest;
         if (!update.delta().isEmpty()) {
             for (var notice : observer.look(update)) {
@@ -134,6 +140,22 @@ final class PeriodWriter {
     /// settings are seen, since the recording period ends.
     void end(Connection database) throws SQLException {
         joiner.expire(database, Instant.MAX);
+    }
+
+    /// Stores the progress of a rolling maintenance that another computer executes. That of this
+    /// computer is in the file before it is published.
+    private void recordRun(Connection database, Instant now, ClusterImage newest)
+            throws SQLException {
+        var run = OwnWork.of(newest).run();
+        if (run.equals(OwnWork.of(image).run())) {
+            return;
+        }
+        var entry =
+                run.flatMap(WorkEntries::event)
+                        .map(event -> WorkEntries.entry(event, now, SecretFilter::text));
+        if (entry.isPresent() && !EntryTable.contains(database, entry.get())) {
+            EntryTable.save(database, entry.get());
+        }
     }
 
     private void compare(Connection database, Instant now) throws SQLException {

@@ -5,8 +5,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.List;
 
-/// One entry of a history file. It holds no secret and no text in a particular language;
-/// [EntryTexts] builds its texts.
+/// One entry of a history file. It holds no secret; [EntryTexts] builds its texts.
 ///
 /// @param id unique within the file; 0 until it is stored
 /// @param at by the console's clock, like the periods; for a gap, its end
@@ -67,7 +66,7 @@ public record RecordedEntry(
     /// recording gap.
     public sealed interface Content {}
 
-    /// The server sent a lifecycle event.
+    /// The server sent a lifecycle event, or the console reports an outage or its own work.
     ///
     /// @param action e.g. `instance-migrated`
     public record Reported(String action) implements Content {}

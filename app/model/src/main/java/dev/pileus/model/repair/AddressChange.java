@@ -4,7 +4,12 @@ import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -22,7 +27,7 @@ public record AddressChange(
         Function<HostAddress, CommandShell> shells,
         AdminCommands commands,
         String copy)
-        implements StepPlan {
+        implements StepPlan, HostChange {
 
     /// Creates a change that reaches each member at its new address, with the user and the options
     /// of one member's shell.

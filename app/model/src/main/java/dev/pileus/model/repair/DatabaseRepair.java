@@ -5,9 +5,15 @@ import dev.pileus.api.Product;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -22,7 +28,7 @@ import java.util.function.Function;
 /// @param prober probes the members once more before the daemon is stopped
 public record DatabaseRepair(
         Diagnosis diagnosis, String copy, Function<List<DatabaseMember>, Probes> prober)
-        implements StepPlan {
+        implements StepPlan, HostChange {
     private static final Function<List<DatabaseMember>, Probes> NETWORK = AnsweringMembers::probe;
 
     public DatabaseRepair {
@@ -148,21 +154,27 @@ public record DatabaseRepair(
         if (RepairProgress.isDone(outcome, recover())) {
             state.add(Phrase.of("repair.recovered", name()));
             state.add(aftermath());
+            markLost(permit.server()).ifPresent(state::add);
         }
         return RepairProgress.saying(outcome, state);
     }
 
     /// Reports success as a caution, because the lost members remain to be removed.
     private Outcome recovered(Outcome outcome, ServerApi server) {
-        var next =
-                RepairSteps.isUnreachable(server)
-                        ? Phrase.of("repair.reconnect", name())
-                        : Phrase.verbatim("");
+        var next = new ArrayList<Phrase>();
+        if (RepairSteps.isUnreachable(server)) {
+            next.add(Phrase.of("repair.reconnect", name()));
+        }
+        markLost(server).ifPresent(next::add);
         return new Outcome(
                 true,
-                List.of(new Remark(Tone.CAUTION, text("done"), next)),
+                List.of(new Remark(Tone.CAUTION, text("done"), new Phrase.Joined(" ", next))),
                 outcome.states(),
                 outcome.followUp());
+    }
+
+    private Optional<Phrase> markLost(ServerApi server) {
+        return LeftOutMarks.write(server, diagnosis.othersWithCopy(false), name());
     }
 
     private Step check() {

@@ -1,6 +1,8 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +12,8 @@ import java.util.Optional;
 /// @param member the member on which the commands run
 /// @param address the node's `host:port`
 /// @param copy the file name of the database backup
-public record RaftNodeRemoval(Inspection member, String address, String copy) implements StepPlan {
+public record RaftNodeRemoval(Inspection member, String address, String copy)
+        implements StepPlan, HostChange {
     @Override
     public String key() {
         return "repair.leftover.";

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
@@ -16,9 +17,13 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.internal.WorkEvents;
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
@@ -51,6 +56,7 @@ final class ApiClusterAccess implements ClusterAccess {
     private final ServerApi api;
     private final CephServices cephServices;
     private final PlanRunner runner;
+    private final WorkEvents events;
     private final RunStore store;
     private final InstantSource time;
     private final Supplier<ClusterImage> watched;
@@ -67,7 +73,9 @@ final class ApiClusterAccess implements ClusterAccess {
         this.watched = watched;
         api = connection.api();
         cephServices = connection.cephServices();
-        runner = PlanRunner.of(connection);
+        // The run reports its own failures, so this runner reports none.
+        runner = new PlanRunner(api, connection::mark);
+        events = connection.workEvents();
         this.store = store;
         this.time = time;
     }
@@ -78,7 +86,9 @@ final class ApiClusterAccess implements ClusterAccess {
             var parts = EnumSet.copyOf(HealthChecks.PARTS);
             parts.add(UnreadPart.Part.PROFILES);
             var image =
-                    EarlierSilence.addTo(FreshImage.read(api, parts, PROBE, time), watched.get());
+                    EarlierSilence.addTo(
+                            OwnWork.withoutRun(FreshImage.read(api, parts, PROBE, time)),
+                            watched.get());
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {
@@ -159,8 +169,12 @@ final class ApiClusterAccess implements ClusterAccess {
 
     @Override
     public Optional<RunMarker> marker() {
+        return marker(api.within(MARKER));
+    }
+
+    private static Optional<RunMarker> marker(ServerApi server) {
         try {
-            var profile = api.within(MARKER).profiles().get(Project.DEFAULT, RunMarker.PROFILE);
+            var profile = server.profiles().get(Project.DEFAULT, RunMarker.PROFILE);
             return Optional.of(RunMarker.of(profile.value()));
         } catch (ClientException failed) {
             if (failed.isNotFound()) {
@@ -173,6 +187,28 @@ final class ApiClusterAccess implements ClusterAccess {
     @Override
     public void claim(RunMarker marker, boolean production) {
         change(production, server -> server.profiles().create(Project.DEFAULT, marker.profile()));
+    }
+
+    /// Uses `PATCH`, which unlike `PUT` notifies no other member, and so works while one is down.
+    @Override
+    public boolean publish(String run, RunProgress progress, boolean production) {
+        var brief = new Timeouts(PROBE, PROBE, PROBE);
+        if (marker(api.within(brief)).filter(marker -> marker.run().equals(run)).isEmpty()) {
+            return false;
+        }
+        var update = new Profile.ProfileUpdate("", progress.config(), Map.of());
+        change(
+                production,
+                server ->
+                        server.within(brief)
+                                .profiles()
+                                .change(Project.DEFAULT, RunMarker.PROFILE, update));
+        return true;
+    }
+
+    @Override
+    public void report(WorkEvent event) {
+        events.publish(event);
     }
 
     @Override

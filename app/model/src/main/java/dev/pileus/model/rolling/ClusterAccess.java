@@ -2,7 +2,9 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +51,12 @@ interface ClusterAccess {
 
     /// Creates the marker profile that locks the cluster for one run; fails if it exists.
     void claim(RunMarker marker, boolean production);
+
+    /// Writes a run's progress into the marker profile; returns false unless the run owns it.
+    boolean publish(String run, RunProgress progress, boolean production);
+
+    /// Adds an event to the cluster's history on this computer.
+    void report(WorkEvent event);
 
     /// Deletes the marker profile that locks the cluster, if it belongs to this run.
     void release(String run, boolean production);

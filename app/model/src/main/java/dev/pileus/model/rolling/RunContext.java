@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
@@ -210,6 +211,12 @@ record RunContext(
         if (!run().noout().isEmpty()) {
             ceph().clearNoout(cluster.survey().image());
         }
+        boolean finished = status == RunState.Status.FINISHED;
+        cluster.report(
+                WorkEvent.of(
+                        "run-ended",
+                        finished ? Tone.OK : Tone.CAUTION,
+                        Phrase.of(finished ? "ownwork.event.finished" : "ownwork.event.stopped")));
         var notes = new ArrayList<Remark>();
         try {
             cluster.release(run().id(), production());

@@ -93,8 +93,9 @@ final class RunDriver implements AutoCloseable {
     private void leave(RunStore.Lock lock, List<Remark> why) {
         stepping.lock();
         try {
-            machine.close();
-            lock.close();
+            try (lock) {
+                machine.close();
+            }
             context.interrupt(why);
         } finally {
             driving = false;

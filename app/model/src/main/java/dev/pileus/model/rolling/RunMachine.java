@@ -16,17 +16,20 @@ final class RunMachine implements AutoCloseable {
     private final RunContext context;
     private final HostSteps commands;
     private final Turns turns;
+    private final RunAnnouncer announcer;
 
     RunMachine(RunContext context) {
         this.context = context;
         commands = new HostSteps(context);
         turns = new Turns(context, commands);
+        announcer = new RunAnnouncer(context);
     }
 
     /// Executes one step, or polls once the condition that the run waits for.
     ///
     /// @return whether the next step can follow at once
     boolean step() {
+        announcer.announce();
         var run = context.run();
         if (run.hasEnded() || run.hold().filter(hold -> !hold.isWatching()).isPresent()) {
             return false;
@@ -238,5 +241,14 @@ final class RunMachine implements AutoCloseable {
     @Override
     public void close() {
         turns.close();
+        // Clears the interrupt that ends the run's thread, which would abort the request.
+        boolean interrupted = Thread.interrupted();
+        try {
+            announcer.leave();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

@@ -8,6 +8,8 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Server;
+import dev.pileus.model.plan.internal.MarkedImages;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// A made-up cluster with a clock, and recorders that write only when they are told to.
 final class RecordingBench implements AutoCloseable {
@@ -46,6 +49,8 @@ final class RecordingBench implements AutoCloseable {
     String answering = "node1";
     String fingerprint = "c".repeat(64);
     String secondStatus = "Online";
+    UnaryOperator<MemberImage> second = member -> member;
+    Optional<RunProgress> run = Optional.empty();
     List<String> secondGroups = List.of("default");
 
     RecordingBench(Path folder) {
@@ -66,7 +71,8 @@ final class RecordingBench implements AutoCloseable {
     /// Lets the time of one read pass, and has all recorders write.
     void show() {
         now = now.plusMillis(500);
-        var image = image();
+        var image =
+                run.map(one -> MarkedImages.locked(image(), one.config())).orElseGet(this::image);
         for (var recorder : recorders) {
             recorder.see(image);
             recorder.flush();
@@ -168,7 +174,7 @@ final class RecordingBench implements AutoCloseable {
                 ClusterImage.nothing().cluster(),
                 List.of(
                         member("node1", "Online", List.of("default")),
-                        member("node2", secondStatus, secondGroups)),
+                        second.apply(member("node2", secondStatus, secondGroups))),
                 List.of(),
                 List.copyOf(instances.values()),
                 operations,

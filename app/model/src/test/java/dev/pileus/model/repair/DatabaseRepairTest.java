@@ -151,7 +151,11 @@ class DatabaseRepairTest {
         assertThat(outcome.isDone()).isTrue();
         assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
         assertThat(host.read("calls")).contains("waitready");
-        assertThat(said(outcome)).contains("works again", "does not reach m3: connect to it");
+        assertThat(said(outcome))
+                .contains(
+                        "works again",
+                        "does not reach m3: connect to it",
+                        "m1, m2, m4, m5 could not be marked");
     }
 
     @Test

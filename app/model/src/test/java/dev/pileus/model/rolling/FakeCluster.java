@@ -3,14 +3,18 @@ package dev.pileus.model.rolling;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.RunProgress;
+import dev.pileus.model.rolling.HostRunner.JobState;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -52,6 +56,9 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final Map<String, Phrase> errors = new HashMap<>();
     Consumer<Scene> extras = _ -> {};
     Optional<RunMarker> marker = Optional.empty();
+    final List<RunProgress> published = new ArrayList<>();
+    final List<WorkEvent> reported = new ArrayList<>();
+    boolean refusesProgress;
     ConnectionMark mark = ConnectionMark.NONE;
     Optional<String> restoreRefusal = Optional.empty();
     boolean tellsUptime = true;
@@ -188,6 +195,19 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
             throw new RollingRunner.RefusedException(Phrase.verbatim("exists"));
         }
         marker = Optional.of(wanted);
+    }
+
+    @Override
+    public synchronized boolean publish(String run, RunProgress progress, boolean production) {
+        if (refusesProgress) {
+            throw new RollingRunner.RefusedException(Phrase.verbatim("no leader"));
+        }
+        return marker.filter(held -> held.run().equals(run)).isPresent() && published.add(progress);
+    }
+
+    @Override
+    public synchronized void report(WorkEvent event) {
+        reported.add(event);
     }
 
     @Override

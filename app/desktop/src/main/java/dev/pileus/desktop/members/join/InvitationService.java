@@ -59,7 +59,7 @@ public final class InvitationService {
     public InvitationService(ClusterContext context) {
         this.context = context;
         this.server = context.server();
-        this.joins = new JoinRunner(new PlanRunner(server, context.connection()::mark));
+        this.joins = new JoinRunner(PlanRunner.of(context.connection()));
         context.lifetime().follow(context.cluster().image(), this::applyJoinPlacements);
     }
 
