@@ -9,8 +9,10 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.config.YamlDocument.MalformedException;
+import dev.pileus.model.config.internal.SharedEdit;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
+import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.Entity;
@@ -31,6 +33,7 @@ import javafx.scene.Node;
 /// are restored when the editor is reopened.
 public final class ConfigEditor implements Content {
     private static final Phrase NO_REMARK = Phrase.verbatim("");
+    private static final Phrase IN_USE = Phrase.of("config.shared.planned");
 
     private final Entity entity;
     private final YamlDocument<?> document;
@@ -67,7 +70,24 @@ public final class ConfigEditor implements Content {
         return ConfigDocuments.of(
                 entity,
                 context.server(),
-                change -> runner.runOrThrow(change.plan(image, context.planning()), consent));
+                change -> {
+                    var plan = change.plan(image, context.planning());
+                    if (plan instanceof SharedEdit) {
+                        throw new InUseException(change);
+                    }
+                    runner.runOrThrow(plan, consent);
+                });
+    }
+
+    /// Thrown instead of saving a resource that instances use, whose edit runs as a plan.
+    private static final class InUseException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        private final transient ConfigChange change;
+
+        InUseException(ConfigChange change) {
+            super(change.subject().name() + " is in use");
+            this.change = change;
+        }
     }
 
     @Override
@@ -112,14 +132,25 @@ public final class ConfigEditor implements Content {
         state.set(State.saved(draft().showingVolatile(wanted), NO_REMARK));
     }
 
+    /// Shows the result of a planned edit or of its undo, unless that would discard unsent text.
+    void applied(SharedEdit edit) {
+        if (!isChanged() || (!edit.isUndo() && state.get().remark().equals(IN_USE))) {
+            reload(context.lifetime(), edit.isUndo() ? NO_REMARK : Phrase.of("config.applied"));
+        }
+    }
+
     void reload(Lifetime page) {
+        reload(page, NO_REMARK);
+    }
+
+    private void reload(Lifetime page, Phrase remark) {
         var before = draft();
         context.tasks()
                 .start(
                         "read a configuration",
                         page,
                         () -> before.reload(document),
-                        newest -> state.set(State.saved(newest, NO_REMARK)),
+                        newest -> state.set(State.saved(newest, remark)),
                         failure -> failed("config.unread", failure, state.get().canApply()));
     }
 
@@ -141,6 +172,9 @@ public final class ConfigEditor implements Content {
                         failure -> {
                             if (failure instanceof RoleGuard.PlanNeededException needed) {
                                 plan(sent, needed.change());
+                            } else if (failure instanceof InUseException used) {
+                                state.set(new State(sent, IN_USE, false, true, false));
+                                context.plans().run(used.change);
                             } else {
                                 failed("config.failed", failure, true);
                             }

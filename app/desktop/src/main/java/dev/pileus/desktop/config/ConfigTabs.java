@@ -5,10 +5,12 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.config.internal.SharedEdit;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// Provides the inspector's YAML configuration tab for members, instances, storage pools, networks,
 /// profiles, projects and images.
@@ -24,6 +26,13 @@ public final class ConfigTabs {
     /// Adds the YAML configuration tab to the inspector until `lifetime` ends. Unsent edits are
     /// kept when the tab closes.
     public void addTo(Inspector inspector, Lifetime lifetime) {
+        context.plans()
+                .onSuccess(change -> {
+                    if (change instanceof SharedEdit edit) {
+                        Optional.ofNullable(editors.get(edit.subject()))
+                                .ifPresent(editor -> editor.applied(edit));
+                    }
+                });
         inspector.add(
                 new DetailTab(
                         "config",

@@ -22,9 +22,11 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +53,7 @@ public final class PlanService {
     /// user switches to another cluster.
     private final Lifetime work = new Lifetime();
 
+    private final List<Consumer<PlannedChange>> successListeners = new ArrayList<>();
     private Runnable idle = () -> {};
     private PlanSaver saver = (_, _, _) -> {};
 
@@ -110,6 +113,11 @@ public final class PlanService {
     /// Sets what the dialog's Save button does.
     public void saveWith(PlanSaver files) {
         saver = files;
+    }
+
+    /// Reports each change that succeeds while the cluster is shown.
+    public void onSuccess(Consumer<PlannedChange> listener) {
+        successListeners.add(listener);
     }
 
     Tasks tasks() {
@@ -289,6 +297,9 @@ public final class PlanService {
             return;
         }
         refresh.run();
+        if (outcome.isDone()) {
+            successListeners.forEach(listener -> listener.accept(plan.run().change()));
+        }
         if (!(shell.dialog().get().orElse(null) instanceof PlanDialog dialog
                 && dialog.shows(plan.run()))) {
             notices.tell(report(plan.job(), plan.run()));

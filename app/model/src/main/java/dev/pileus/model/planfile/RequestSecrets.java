@@ -1,6 +1,6 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.settings.SecretValues;
+import dev.pileus.model.config.internal.SecretSettings;
 import dev.pileus.model.settings.SettingChange;
 import java.util.Collection;
 import java.util.Map;
@@ -14,15 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class RequestSecrets {
     private static final Pattern SECRET_COMPONENT =
             Pattern.compile("(.*_)?(secret|password|passphrase|token|private_key)");
-
-    /// Matches secrets inside a longer text, such as cloud-init's user data.
-    private static final Pattern SECRET_TEXT =
-            Pattern.compile("PRIVATE KEY-----|(?i:passw(or)?d)\"?[:=]");
-
-    /// Matches settings that commonly carry a secret in a form that cannot be recognized.
-    private static final Pattern SECRET_SETTING =
-            Pattern.compile(
-                    "environment\\..*(?i:pass|pwd|key|secret|token|credential).*|.*\\.entrypoint");
 
     private RequestSecrets() {}
 
@@ -53,16 +44,13 @@ final class RequestSecrets {
     }
 
     private static Stream<String> inSetting(String key, @Nullable Object value) {
-        return value instanceof String text
-                        && (SecretValues.isSecret(key, text)
-                                || (!text.isEmpty() && SECRET_SETTING.matcher(key).matches()))
+        return value instanceof String text && SecretSettings.isSecret(key, text)
                 ? Stream.of(key)
                 : secrets(key, value);
     }
 
     private static boolean isSecret(String name, String text) {
         return (!text.isEmpty() && SECRET_COMPONENT.matcher(name).matches())
-                || SECRET_TEXT.matcher(text).find()
-                || SecretValues.isSecret("", text);
+                || SecretSettings.isSecret("", text);
     }
 }

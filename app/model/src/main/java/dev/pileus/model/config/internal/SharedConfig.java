@@ -1,0 +1,98 @@
+package dev.pileus.model.config.internal;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Profile.ProfileUpdate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The writable part of a resource that instances share, in one form for all kinds.
+///
+/// @param fields the keys of each device; any other field has its value under the empty key
+public record SharedConfig(Map<Field, Map<String, String>> fields) {
+    private static final Field DESCRIPTION = new Field(Section.DESCRIPTION, "description");
+
+    public SharedConfig {
+        fields = Map.copyOf(fields);
+    }
+
+    /// The top-level keys of the YAML document.
+    public enum Section {
+        DEVICES,
+        CONFIG,
+        DESCRIPTION
+    }
+
+    /// The unit in which edits are compared and merged: a whole device, a key or the description.
+    public record Field(Section section, String name) {}
+
+    public static SharedConfig of(ConfigUpdate update) {
+        return of(update.description(), update.config(), Map.of());
+    }
+
+    public static SharedConfig of(ProfileUpdate update) {
+        return of(update.description(), update.config(), update.devices());
+    }
+
+    /// Omits empty values, which servers treat as unset.
+    static SharedConfig of(
+            String description,
+            Map<String, String> config,
+            Map<String, Map<String, String>> devices) {
+        var fields = new HashMap<Field, Map<String, String>>();
+        fields.put(DESCRIPTION, Map.of("", description));
+        config.forEach(
+                (key, value) -> fields.put(new Field(Section.CONFIG, key), Map.of("", value)));
+        fields.values().removeIf(value -> value.containsValue(""));
+        devices.forEach(
+                (name, keys) -> fields.put(new Field(Section.DEVICES, name), Map.copyOf(keys)));
+        return new SharedConfig(fields);
+    }
+
+    /// Returns a field's value; empty if it is not set.
+    Map<String, String> get(Field field) {
+        return fields.getOrDefault(field, Map.of());
+    }
+
+    /// Returns what must change to arrive at `after`, devices first.
+    List<FieldChange> changesTo(SharedConfig after) {
+        return Stream.concat(fields.keySet().stream(), after.fields.keySet().stream())
+                .distinct()
+                .filter(field -> !get(field).equals(after.get(field)))
+                .sorted(Comparator.comparing(Field::section).thenComparing(Field::name))
+                .map(field -> new FieldChange(field, get(field), after.get(field)))
+                .toList();
+    }
+
+    SharedConfig with(List<FieldChange> changes) {
+        var changed = new HashMap<>(fields);
+        changes.forEach(change -> changed.put(change.field(), change.after()));
+        changed.values().removeIf(Map::isEmpty);
+        return new SharedConfig(changed);
+    }
+
+    ConfigUpdate asConfigUpdate() {
+        return new ConfigUpdate(
+                text(get(DESCRIPTION)), section(Section.CONFIG, SharedConfig::text));
+    }
+
+    ProfileUpdate asProfileUpdate() {
+        var plain = asConfigUpdate();
+        return new ProfileUpdate(
+                plain.description(), plain.config(), section(Section.DEVICES, keys -> keys));
+    }
+
+    private static String text(Map<String, String> value) {
+        return value.getOrDefault("", "");
+    }
+
+    private <T> Map<String, T> section(Section section, Function<Map<String, String>, T> value) {
+        return fields.keySet().stream()
+                .filter(field -> field.section() == section)
+                .collect(Collectors.toMap(Field::name, field -> value.apply(get(field))));
+    }
+}

@@ -1,0 +1,259 @@
+package dev.pileus.model.config.internal;
+
+import dev.pileus.api.Project;
+import dev.pileus.api.StatusCode;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.config.internal.SharedResource.Impact;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.NaturalOrder;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The plan for an edit of a resource that instances use: the difference, its effect on each
+/// instance, and the undo.
+///
+/// @param doubts why the list of users may be incomplete
+public record SharedEdit(
+        SharedWrite write, List<User> users, List<Doubt> doubts, List<Remark> obstacles)
+        implements StepPlan {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
+    private static final int NAMED = 6;
+
+    public SharedEdit {
+        users = List.copyOf(users);
+        doubts = List.copyOf(doubts);
+        obstacles = List.copyOf(obstacles);
+    }
+
+    /// An instance that uses the resource.
+    ///
+    /// @param impacts only the disruptive ones, if there are any
+    public record User(InstanceKey instance, List<Impact> impacts) {
+        public User {
+            boolean disrupted = impacts.stream().anyMatch(Impact::disrupts);
+            impacts =
+                    impacts.stream().filter(one -> one.disrupts() == disrupted).distinct().toList();
+        }
+
+        boolean isDisrupted() {
+            return impacts.stream().anyMatch(Impact::disrupts);
+        }
+
+        PlanSheet.Row row(Messages messages) {
+            var text =
+                    impacts.isEmpty()
+                            ? Phrase.of("config.impact.none")
+                            : new Phrase.Joined(", ", impacts.stream().map(Impact::text).toList());
+            return new PlanSheet.Row(
+                    instance,
+                    instance.title(),
+                    messages.text(text),
+                    "",
+                    "",
+                    "",
+                    isDisrupted() ? Tone.CAUTION : Tone.OK);
+        }
+    }
+
+    /// Plans the replacement of a configuration; empty if it is known that no instance uses it.
+    ///
+    /// @param etag of the version that was edited; may be empty
+    public static Optional<SharedEdit> of(
+            SharedResource resource, SharedConfig wanted, String etag, ClusterImage image) {
+        var before = resource.in(image).orElse(wanted);
+        var plan =
+                of(
+                        new SharedWrite(
+                                resource,
+                                before.changesTo(wanted),
+                                Optional.of(new Versioned<>(before, etag))),
+                        image);
+        return plan.users.isEmpty() && plan.doubts.isEmpty() ? Optional.empty() : Optional.of(plan);
+    }
+
+    private static SharedEdit of(SharedWrite write, ClusterImage image) {
+        var resource = write.resource();
+        var users =
+                resource.users(image).stream()
+                        .map(one ->
+                                new User(
+                                        InstanceKey.of(one),
+                                        resource.impacts(one, write.changes(), image)))
+                        .sorted(
+                                Comparator.comparing((User user) -> !user.isDisrupted())
+                                        .thenComparing(
+                                                user -> user.instance().title(),
+                                                NaturalOrder.IGNORING_CASE))
+                        .toList();
+        var obstacle =
+                resource.in(image)
+                        .map(write::conflict)
+                        .orElseGet(() ->
+                                Optional.of(
+                                        Phrase.of(
+                                                "config.shared.unlisted",
+                                                resource.subject().name())));
+        return new SharedEdit(
+                write,
+                users,
+                doubts(resource, image),
+                obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
+    }
+
+    private static List<Doubt> doubts(SharedResource resource, ClusterImage image) {
+        var doubts = new ArrayList<Doubt>();
+        // Only the resources of the default project have users in other projects.
+        if (image.isRestricted() && resource.subject().project().equals(Project.DEFAULT)) {
+            doubts.add(new Doubt.Restricted());
+        }
+        Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);
+        resource.parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
+        // A server may list the instances of an unreachable member without their devices.
+        var unread =
+                image.instances().stream()
+                        .filter(one ->
+                                one.statusCode() == StatusCode.ERROR
+                                        && one.expandedDevices().isEmpty())
+                        .map(InstanceKey::of)
+                        .toList();
+        if (!unread.isEmpty()) {
+            doubts.add(new Doubt.InstanceStates(unread));
+        }
+        return doubts;
+    }
+
+    public Entity subject() {
+        return write.resource().subject();
+    }
+
+    public boolean isUndo() {
+        return write.base().isEmpty();
+    }
+
+    @Override
+    public String key() {
+        return "config.plan.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(subject().name());
+    }
+
+    @Override
+    public Phrase subtitle() {
+        return Phrase.of("config.shared.subtitle", users.size());
+    }
+
+    @Override
+    public List<Step> steps() {
+        return List.of(new Step(subject().name(), text("step"), Phrase.verbatim(""), "", write));
+    }
+
+    @Override
+    public List<PlanSheet.Row> rows(Messages messages) {
+        var step = steps().getFirst();
+        return Stream.concat(
+                        write.changes().stream()
+                                .flatMap(change -> change.rows(step, messages).stream()),
+                        users.stream().map(user -> user.row(messages)))
+                .toList();
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return write.changes().stream()
+                .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var disrupted = new LinkedHashMap<Impact, List<String>>();
+        for (var user : users) {
+            user.impacts().stream()
+                    .filter(Impact::disrupts)
+                    .forEach(impact ->
+                            disrupted
+                                    .computeIfAbsent(impact, _ -> new ArrayList<>())
+                                    .add(user.instance().title()));
+        }
+        var cautions = new ArrayList<Remark>();
+        disrupted.forEach((impact, names) ->
+                cautions.add(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of("config.shared.disrupts", names.size(), impact.text()),
+                                Phrase.firstOf(names, NAMED, ", "))));
+        if (!doubts.isEmpty() && isNoticed()) {
+            cautions.add(
+                    new Remark(
+                            Tone.CAUTION, Phrase.of("config.shared.more"), DoubtTexts.of(doubts)));
+        }
+        return cautions;
+    }
+
+    /// Offers the undo also after a failure that has left the change in place: Incus saves a
+    /// profile before it updates the instances.
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var outcome = StepPlan.super.run(permit, progress);
+        var stored = stored(permit.server());
+        boolean saved =
+                outcome.isDone()
+                        || stored.filter(now -> now.with(write.changes()).equals(now)).isPresent();
+        if (!saved || write.changes().isEmpty()) {
+            return outcome;
+        }
+        var remarks = new ArrayList<>(outcome.remarks());
+        if (!outcome.isDone()) {
+            remarks.set(
+                    0,
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of("config.shared.partly", subject().name()),
+                            remarks.getFirst().detail()));
+        }
+        var undo =
+                write.reversed(
+                        stored.orElseGet(() -> new SharedConfig(Map.of()).with(write.changes())));
+        return new Outcome(
+                outcome.isDone(),
+                remarks,
+                outcome.states(),
+                Optional.of(new FollowUp(FollowUp.UNDO, image -> of(undo, image))));
+    }
+
+    private Optional<SharedConfig> stored(ServerApi server) {
+        try {
+            return Optional.of(write.resource().read(server).value());
+        } catch (ClientException unread) {
+            LOG.warn("{} could not be read after its edit", subject().name(), unread);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.pileus.model.config.internal;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Optional;
+
+/// Writes the changed fields of a resource, and never overwrites a concurrent change.
+///
+/// @param base the version that an edit replaces as a whole; empty for an undo, which needs
+/// only
+///   its own fields to be untouched
+public record SharedWrite(
+        SharedResource resource, List<FieldChange> changes, Optional<Versioned<SharedConfig>> base)
+        implements StepPlan.Task {
+    public SharedWrite {
+        changes = List.copyOf(changes);
+    }
+
+    @Override
+    public void run(ServerApi server) {
+        var present = resource.read(server);
+        if (base.filter(planned -> !matches(planned, present)).isPresent()) {
+            throw new StepPlan.FailedException(Phrase.of("config.shared.outdated"));
+        }
+        var conflict = conflict(present.value());
+        if (conflict.isPresent()) {
+            throw new StepPlan.FailedException(conflict.get());
+        }
+        resource.write(server, present.value().with(changes), present.etag());
+    }
+
+    /// Compares both parts: the ETag tells what the user has edited, and the value what the plan
+    /// has shown.
+    private static boolean matches(
+            Versioned<SharedConfig> planned, Versioned<SharedConfig> present) {
+        return planned.value().equals(present.value())
+                && (planned.etag().isEmpty() || planned.etag().equals(present.etag()));
+    }
+
+    Optional<Phrase> conflict(SharedConfig present) {
+        return changes.stream()
+                .filter(change -> change.conflictsWith(present))
+                .findFirst()
+                .map(change -> Phrase.of("config.shared.conflict", change.field().name()));
+    }
+
+    /// Returns the write that undoes this one.
+    ///
+    /// @param stored the result, in which the server has replaced values such as `auto`
+    SharedWrite reversed(SharedConfig stored) {
+        return new SharedWrite(
+                resource,
+                changes.stream()
+                        .map(change ->
+                                new FieldChange(
+                                        change.field(),
+                                        stored.get(change.field()),
+                                        change.before()))
+                        .toList(),
+                Optional.empty());
+    }
+}
