@@ -10,6 +10,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -52,6 +53,7 @@ public final class ClusterStatus {
     private void show(ClusterImage image) {
         boolean known = image.isRead();
         shell.quorum().set(known ? ClusterVerdicts.quorum(image) : Optional.empty());
+        shell.rolling().set(ClusterVerdicts.rolling(image));
         shell.certificate().set(ClusterVerdicts.certificate(image, time.instant()));
         var open = shell.clusters().open();
         open.set(open.get().map(entry -> known ? described(entry, image) : entry));
@@ -163,6 +165,22 @@ public final class ClusterStatus {
         private static final long NOW = 7;
 
         private ClusterVerdicts() {}
+
+        /// Returns the pill of a rolling maintenance by any console; empty while there is none.
+        static Optional<Pill> rolling(ClusterImage image) {
+            var work = OwnWork.of(image);
+            return work.run()
+                    .map(run -> {
+                        var headline = run.headline(image.takenAt());
+                        return new Pill(
+                                work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION,
+                                run.members().isEmpty()
+                                        ? Phrase.of("ownwork.run", headline)
+                                        : headline,
+                                run.activity(image.takenAt()),
+                                Phrase.of("rollingrun.marker.held", run.holder()));
+                    });
+        }
 
         /// Returns the quorum pill; empty for a standalone server.
         public static Optional<Pill> quorum(ClusterImage image) {

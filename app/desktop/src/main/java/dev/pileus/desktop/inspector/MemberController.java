@@ -10,9 +10,11 @@ import dev.pileus.desktop.inspector.Facts.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.status.States;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -94,10 +96,12 @@ final class MemberController {
     }
 
     void show(MemberImage member, ClusterImage image) {
-        ToneStyle.paint(dot, States.tone(member));
+        var work = OwnWork.of(image);
+        var standing = MemberStanding.of(member, work);
+        ToneStyle.paint(dot, standing.tone());
         name.setText(member.name());
-        status.setText(statusLine(member));
-        showSilence(member);
+        status.setText(statusLine(member, standing));
+        showSilence(member, work);
         lines.show(facts(member, image));
         boolean answers = !member.isSilent();
         present(load, answers && !member.loadHistory().isEmpty());
@@ -157,22 +161,22 @@ final class MemberController {
                         .orElse(""));
     }
 
-    private String statusLine(MemberImage member) {
+    private String statusLine(MemberImage member, MemberStanding standing) {
         var uptime =
                 member.load()
                         .flatMap(MemberLoad::uptime)
                         .map(up -> messages.text("inspector.up", messages.moments().duration(up)));
         boolean silent = !member.answers();
         return Stream.of(
-                        messages.text(States.name(member)),
+                        messages.text(standing.name()),
                         silent ? "" : remark(member),
                         uptime.orElse(""))
                 .filter(part -> !part.isBlank())
                 .collect(Collectors.joining(" · "));
     }
 
-    private void showSilence(MemberImage member) {
-        var sentence = States.silence(member);
+    private void showSilence(MemberImage member, OwnWork work) {
+        var sentence = States.silence(member).filter(_ -> !work.expectsOutage(member.name()));
         present(silence, sentence.isPresent());
         silenceTitle.setText(sentence.map(messages::text).orElse(""));
         var remark = member.condition() == MemberStatus.ONLINE ? "" : remark(member);

@@ -4,7 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.status.States;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
@@ -52,10 +53,18 @@ record CardContent(
     ///
     /// @param name the status, with the reachability where the status does not tell it
     /// @param current whether the status and the roles come from a current, undisputed member list
-    record Presence(Tone tone, Phrase name, Reachability reachability, boolean current) {}
+    record Presence(Tone tone, Phrase name, Reachability reachability, boolean current) {
+        static Presence of(MemberImage member, MemberStanding standing, boolean current) {
+            return new Presence(standing.tone(), standing.name(), member.reachability(), current);
+        }
+    }
 
     static CardContent of(MemberImage image, Collection<Instance> instances) {
-        return of(image, dots(image, instances), false, true);
+        return of(
+                image,
+                dots(image, instances),
+                false,
+                Presence.of(image, MemberStanding.of(image), true));
     }
 
     /// Returns the card content of a member from the recorded history. It never marks the member as
@@ -63,7 +72,11 @@ record CardContent(
     static CardContent of(RecordedMember member, Collection<RecordedInstance> instances) {
         var image = member.image();
         var dots = instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
-        return of(image, dots, false, !member.disputed());
+        return of(
+                image,
+                dots,
+                false,
+                Presence.of(image, MemberStanding.of(image), !member.disputed()));
     }
 
     private static Stream<InstanceDot> dots(MemberImage image, Collection<Instance> instances) {
@@ -73,9 +86,8 @@ record CardContent(
     /// Returns the card content for a member and its instances.
     ///
     /// @param tight whether losing one more voter would lose quorum
-    /// @param current whether the member list is current
     private static CardContent of(
-            MemberImage image, Stream<InstanceDot> dots, boolean tight, boolean current) {
+            MemberImage image, Stream<InstanceDot> dots, boolean tight, Presence presence) {
         var member = image.member();
         var answers = image.answers();
         return new CardContent(
@@ -84,7 +96,7 @@ record CardContent(
                 image.condition(),
                 member.status(),
                 member.message(),
-                new Presence(States.tone(image), States.name(image), image.reachability(), current),
+                presence,
                 RoleBadge.of(member),
                 member.failureDomain(),
                 member.groups().stream().sorted().toList(),
@@ -99,6 +111,7 @@ record CardContent(
         var byMember =
                 image.instances().stream().collect(Collectors.groupingBy(Instance::location));
         var quorum = Quorum.of(image);
+        var work = OwnWork.of(image);
         boolean tight = quorum.holds() && quorum.survives() == 0;
         boolean current = Doubt.aboutMemberList(image).isEmpty();
         return image.members().stream()
@@ -113,7 +126,10 @@ record CardContent(
                                                         byMember.getOrDefault(
                                                                 member.name(), List.of())),
                                                 tight,
-                                                current),
+                                                Presence.of(
+                                                        member,
+                                                        MemberStanding.of(member, work),
+                                                        current)),
                                 (first, second) -> first,
                                 LinkedHashMap::new));
     }
@@ -132,6 +148,11 @@ record CardContent(
 
     boolean isSilent() {
         return presence.reachability().state() == Reachability.State.SILENT;
+    }
+
+    /// Returns whether the member is silent, and no rolling maintenance expects that.
+    boolean isMissing() {
+        return isSilent() && presence.tone() == Tone.DANGER;
     }
 
     /// Returns whether the member is listed as database leader but may have lost that role, because

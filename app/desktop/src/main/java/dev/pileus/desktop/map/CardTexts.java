@@ -5,6 +5,7 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.States;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.util.List;
@@ -134,11 +135,13 @@ final class CardTexts {
     /// Returns a member's status text and, if it does not answer, since when.
     String condition(CardContent card) {
         var name = messages.text(card.presence().name());
+        if (!card.isMissing() || card.presence().name().equals(MemberStanding.LEFT_OUT)) {
+            return name;
+        }
         var key = card.condition() == MemberStatus.OFFLINE ? "map.offlineSince" : "map.silentSince";
         return card.presence()
                 .reachability()
                 .since()
-                .filter(_ -> card.isSilent())
                 .map(since -> messages.text(key, messages.moments().at(since), name))
                 .orElse(name);
     }

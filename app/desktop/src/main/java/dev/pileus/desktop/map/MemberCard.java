@@ -108,7 +108,7 @@ final class MemberCard extends Pane {
         groups.setVisible(full && (calm || message.getText().isEmpty()));
         pseudoClassStateChanged(COMPACT, detail == Detail.COMPACT);
         pseudoClassStateChanged(MEDIUM, detail == Detail.MEDIUM);
-        pseudoClassStateChanged(SILENT, newContent.isSilent());
+        pseudoClassStateChanged(SILENT, newContent.isMissing());
         setAccessibleText(texts.accessible(newContent));
         updateTag();
         requestLayout();

@@ -87,7 +87,7 @@ final class TrayCard extends VBox {
                         .orElseGet(() -> texts.inMaintenance(shown, wasAway)));
         boolean back = wasAway && shown.answers() && busy.isEmpty();
         ToneStyle.paint(state, back ? Tone.OK : shown.presence().tone());
-        pseudoClassStateChanged(SILENT, shown.isSilent());
+        pseudoClassStateChanged(SILENT, shown.isMissing());
         progress.setVisible(busy.isPresent());
         progress.setManaged(busy.isPresent());
         progress.setProgress(busy.map(TrayProgress::share).orElse(0.0));

@@ -9,6 +9,9 @@ import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.internal.OwnWorkGuard;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -16,6 +19,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -25,6 +29,13 @@ public final class Forecasts {
 
     public Forecasts(Messages messages) {
         this.messages = messages;
+    }
+
+    /// Gives the rolling maintenance or the repair that forbids a request, if any.
+    Optional<DragForecast> refusal(MemberRequest request, ClusterImage image) {
+        return OwnWorkGuard.refusal(request, image)
+                .map(why ->
+                        new DragForecast(messages.text(why.headline()), "", Tone.DANGER, Map.of()));
     }
 
     /// Summarizes an evacuation and its effect on the quorum, or gives its first obstacle.

@@ -74,9 +74,16 @@ public final class Maintenance {
         var forecasts = forecasts();
         var image = context.image();
         return () ->
-                forecasts.of(
-                        EvacuationPlan.of(
-                                image, member, EvacuationMode.AUTOMATIC, context.remote()));
+                forecasts
+                        .refusal(
+                                new MemberRequest.Evacuate(member, EvacuationMode.AUTOMATIC), image)
+                        .orElseGet(() ->
+                                forecasts.of(
+                                        EvacuationPlan.of(
+                                                image,
+                                                member,
+                                                EvacuationMode.AUTOMATIC,
+                                                context.remote())));
     }
 
     /// Returns a task that previews a member's removal, assuming that it has no custom volumes; it
@@ -85,7 +92,11 @@ public final class Maintenance {
         var forecasts = forecasts();
         var image = context.image();
         var planning = context.planning().withVolumes(Map.of());
-        return () -> forecasts.of(new MemberRequest.Remove(member).draft(image, planning));
+        var request = new MemberRequest.Remove(member);
+        return () ->
+                forecasts
+                        .refusal(request, image)
+                        .orElseGet(() -> forecasts.of(request.draft(image, planning)));
     }
 
     void forecastInBackground(Supplier<DragForecast> forecast, Consumer<DragForecast> receiver) {
@@ -99,7 +110,11 @@ public final class Maintenance {
     }
 
     DragForecast restoreForecast(String member) {
-        return forecasts().of(returning(member, RestoreMode.EVERYTHING));
+        return forecasts()
+                .refusal(
+                        new MemberRequest.Restore(member, RestoreMode.EVERYTHING, ""),
+                        context.image())
+                .orElseGet(() -> forecasts().of(returning(member, RestoreMode.EVERYTHING)));
     }
 
     private Forecasts forecasts() {

@@ -6,10 +6,12 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -114,8 +116,12 @@ public final class MemberActions {
     }
 
     /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
-    /// answer, or this client is restricted.
+    /// answer, a run or a repair forbids them, or this client is restricted.
     private Optional<Phrase> silence(Entity entity) {
+        var refusal = OwnWork.of(cluster.image().get()).refusal(entity.name());
+        if (refusal.isPresent()) {
+            return refusal.map(Remark::headline);
+        }
         return member(entity)
                 .filter(MemberImage::isSilent)
                 .map(member -> Phrase.of("plan.obstacle.offline", member.name()))

@@ -48,6 +48,7 @@ public final class Shell {
     private final ObjectProperty<Optional<Pill>> quorum = empty();
     private final ObjectProperty<Optional<Pill>> certificate = empty();
     private final ObjectProperty<Optional<Pill>> health = empty();
+    private final ObjectProperty<Optional<Pill>> rolling = empty();
     private final ObjectProperty<Optional<Content>> inspector = empty();
     private final ObjectProperty<Optional<Content>> activity = empty();
     private final ObjectProperty<Optional<Content>> welcome =
@@ -137,6 +138,11 @@ public final class Shell {
     /// unknown.
     public ObjectProperty<Optional<Pill>> certificate() {
         return certificate;
+    }
+
+    /// Returns the label with the progress of a rolling maintenance; empty while there is none.
+    public ObjectProperty<Optional<Pill>> rolling() {
+        return rolling;
     }
 
     /// Returns the top bar's label with the worst finding of the health checks; empty until they

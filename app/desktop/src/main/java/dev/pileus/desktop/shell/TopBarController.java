@@ -73,6 +73,7 @@ final class TopBarController {
     @FXML private Label mark;
     @FXML private Button health;
     @FXML private Button silent;
+    @FXML private Button rolling;
     @FXML private Button quorum;
     @FXML private Button certificate;
     @FXML private Button language;
@@ -97,6 +98,7 @@ final class TopBarController {
         lifetime.follow(shell.mark(), this::showMark);
         lifetime.follow(shell.quorum(), _ -> makeRoom());
         lifetime.follow(shell.health(), _ -> makeRoom());
+        lifetime.follow(shell.rolling(), _ -> makeRoom());
         lifetime.follow(shell.certificate(), _ -> makeRoom());
         lifetime.follow(shell.silentMembers(), _ -> makeRoom());
         lifetime.follow(bar.widthProperty(), _ -> makeRoom());
@@ -156,6 +158,7 @@ final class TopBarController {
         pills.add(quorum, shell.quorum().get());
         pills.add(certificate, shell.certificate().get());
         pills.add(silent, silentPill());
+        pills.add(rolling, shell.rolling().get());
         pills.add(mark, shell.mark().get());
         double room = bar.getWidth() - FIXED_WIDTH - (project.isVisible() ? PROJECT_WIDTH : 0);
         boolean detailed = room - pills.fullWidth() >= DETAILS_WIDTH;
@@ -193,6 +196,11 @@ final class TopBarController {
         shell.views().show(View.Place.MEMBERS);
         Entity.of(shell.silentMembers().get().stream().<Entity>map(Entity.Member::new).toList())
                 .ifPresent(shell.selection()::select);
+    }
+
+    @FXML
+    void showRolling() {
+        shell.views().show(View.Place.ROLLING);
     }
 
     @FXML

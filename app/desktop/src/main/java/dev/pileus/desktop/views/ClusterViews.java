@@ -8,6 +8,7 @@ import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -47,7 +48,14 @@ public final class ClusterViews {
         lifetime.follow(
                 cluster.image(),
                 image ->
-                        shell.silentMembers().set(States.silent(image).stream().sorted().toList()));
+                        shell.silentMembers()
+                                .set(
+                                        States.silent(image).stream()
+                                                .filter(
+                                                        Predicate.not(
+                                                                OwnWork.of(image)::expectsOutage))
+                                                .sorted()
+                                                .toList()));
         lifetime.follow(
                 shell.views().shown(),
                 view ->

@@ -6,7 +6,9 @@ import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.MemberHost;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.States;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -31,7 +33,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     ///
     /// @param host version, kernel and hardware; empty unless the member answers and they have been
     ///   read, which is done for visible rows first
-    record Row(MemberImage image, Optional<MemberHost> host) {
+    record Row(MemberImage image, MemberStanding standing, Optional<MemberHost> host) {
         ClusterMember member() {
             return image.member();
         }
@@ -60,9 +62,8 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     public List<Column<Row>> columns() {
         return List.of(
                 Column.<Row>of("name", row -> row.image().name())
-                        .dotted(row -> States.tone(row.image())),
-                Column.word(
-                        "status", row -> States.name(row.image()), row -> row.member().status()),
+                        .dotted(row -> row.standing().tone()),
+                Column.word("status", row -> row.standing().name(), row -> row.member().status()),
                 Column.of("roles", row -> String.join(", ", row.member().roles())),
                 Column.<Row>of("architecture", row -> row.member().architecture()).spare(),
                 Column.of("domain", row -> row.member().failureDomain()),
@@ -124,9 +125,14 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
 
     @Override
     public List<Row> rows(ClusterImage image) {
+        var work = OwnWork.of(image);
         var known = hosts.get();
         return image.members().stream()
-                .map(member -> new Row(member, Optional.ofNullable(known.get(member.name()))))
+                .map(member ->
+                        new Row(
+                                member,
+                                MemberStanding.of(member, work),
+                                Optional.ofNullable(known.get(member.name()))))
                 .toList();
     }
 

@@ -25,7 +25,7 @@ public final class HealthChecks {
 
     /// The parts of the `ClusterImage` that the health checks read.
     public static final Set<Part> PARTS =
-            Set.copyOf(EnumSet.complementOf(EnumSet.of(Part.IMAGES, Part.PROFILES, Part.GROUPS)));
+            Set.copyOf(EnumSet.complementOf(EnumSet.of(Part.IMAGES, Part.GROUPS)));
 
     /// Orders findings by descending severity. Within a severity `NO_SPARE_VOTE` comes first, since
     /// the risk to the database matters more than the member that causes it.

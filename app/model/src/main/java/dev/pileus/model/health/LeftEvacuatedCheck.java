@@ -4,6 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.Entity;
@@ -22,9 +23,11 @@ final class LeftEvacuatedCheck implements HealthCheck {
         }
         var members =
                 run.image().members().stream()
-                        .filter(one -> one.condition().inMaintenance())
+                        .filter(one -> one.condition().inMaintenance() && !OwnWork.isLeftOut(one))
                         .toList();
-        if (members.isEmpty() || !run.hasAdministrator() || !run.has(Part.OPERATIONS)) {
+        if (members.isEmpty()
+                || !run.hasAdministrator()
+                || !run.has(Part.OPERATIONS, Part.PROFILES)) {
             return;
         }
         var operations =
@@ -46,6 +49,9 @@ final class LeftEvacuatedCheck implements HealthCheck {
 
     private static void report(CheckRun run, MemberImage member, boolean evacuated) {
         var name = member.name();
+        if (OwnWorkFindings.turn(run, name)) {
+            return;
+        }
         run.found(
                 Severity.WARNING,
                 name,

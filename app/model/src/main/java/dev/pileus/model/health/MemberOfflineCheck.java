@@ -26,7 +26,8 @@ final class MemberOfflineCheck implements HealthCheck {
             return;
         }
         for (var member : run.image().members()) {
-            if (member.condition() == MemberStatus.OFFLINE) {
+            if (member.condition() == MemberStatus.OFFLINE
+                    && !OwnWorkFindings.outage(run, member)) {
                 run.found(
                         Severity.ERROR,
                         member.name(),

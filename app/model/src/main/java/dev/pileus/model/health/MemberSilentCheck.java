@@ -17,7 +17,7 @@ final class MemberSilentCheck implements HealthCheck {
         boolean current = run.hasCluster();
         for (var member : run.image().members()) {
             var reachability = member.reachability();
-            if (member.condition() == MemberStatus.OFFLINE) {
+            if (member.condition() == MemberStatus.OFFLINE || OwnWorkFindings.outage(run, member)) {
                 continue;
             }
             if (reachability.hasFailed()

@@ -2,6 +2,7 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -62,8 +63,16 @@ final class NoSpareVoteCheck implements HealthCheck {
     private static void report(
             CheckRun run, Quorum quorum, long magnitude, Phrase headline, Phrase advice) {
         var failing = failing(run.image());
+        boolean planned =
+                magnitude != LOST
+                        && !failing.isEmpty()
+                        && failing.stream().allMatch(OwnWork.of(run.image())::expectsOutage);
+        var remedy =
+                failing.isEmpty()
+                        ? Remedy.open(advice, Remedy.Page.MAP)
+                        : Remedy.show(advice, new Entity.Member(failing.getFirst()));
         run.found(
-                Severity.ERROR,
+                planned ? Severity.WARNING : Severity.ERROR,
                 Finding.CLUSTER,
                 magnitude,
                 headline,
@@ -74,8 +83,6 @@ final class NoSpareVoteCheck implements HealthCheck {
                                 quorum.online(),
                                 quorum.voters(),
                                 CheckRun.names(failing)),
-                failing.isEmpty()
-                        ? Remedy.open(advice, Remedy.Page.MAP)
-                        : Remedy.show(advice, new Entity.Member(failing.getFirst())));
+                planned ? OwnWorkFindings.waitForRun() : remedy);
     }
 }

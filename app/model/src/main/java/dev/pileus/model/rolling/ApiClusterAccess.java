@@ -29,7 +29,6 @@ import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Reachability.Probe;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -37,7 +36,6 @@ import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,11 +81,11 @@ final class ApiClusterAccess implements ClusterAccess {
     @Override
     public RunSurvey survey() {
         try {
-            var parts = EnumSet.copyOf(HealthChecks.PARTS);
-            parts.add(UnreadPart.Part.PROFILES);
+
             var image =
                     EarlierSilence.addTo(
-                            OwnWork.withoutRun(FreshImage.read(api, parts, PROBE, time)),
+                            OwnWork.withoutRun(
+                                    FreshImage.read(api, HealthChecks.PARTS, PROBE, time)),
                             watched.get());
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);

@@ -7,10 +7,13 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.api.Warning;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.HeartbeatMessage;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +35,9 @@ public final class States {
 
     /// Returns the colour of a member, which is green only if it is online and known to answer.
     public static Tone tone(MemberImage member) {
+        if (OwnWork.isLeftOut(member)) {
+            return Tone.DANGER;
+        }
         return switch (member.reachability().state()) {
             case ANSWERS -> tone(member.condition());
             case SILENT -> Tone.DANGER;
@@ -42,6 +48,9 @@ public final class States {
     /// Returns a member's status, followed by its reachability where the status does not tell it,
     /// e.g. "Evacuated · does not answer".
     public static Phrase name(MemberImage member) {
+        if (OwnWork.isLeftOut(member)) {
+            return MemberStanding.LEFT_OUT;
+        }
         var status = status(member);
         if (member.answers() || member.condition() == MemberStatus.OFFLINE) {
             return status;
@@ -198,8 +207,16 @@ public final class States {
     }
 
     /// Returns a text such as "node6 does not answer; last seen 15:41."; empty unless the member
-    /// has failed its newest probe.
+    /// has failed its newest probe or was left out by a repair.
     public static Optional<Phrase> silence(MemberImage member) {
+        if (OwnWork.isLeftOut(member)) {
+            return Optional.of(
+                    new Remark(
+                                    Tone.DANGER,
+                                    Phrase.of("ownwork.leftOut.refused", member.name()),
+                                    Phrase.of("ownwork.leftOut.advice"))
+                            .sentences());
+        }
         if (!member.isSilent()) {
             return Doubt.about(member)
                     .filter(Doubt.JustSilent.class::isInstance)

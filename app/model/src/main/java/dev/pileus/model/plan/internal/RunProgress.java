@@ -136,7 +136,8 @@ public record RunProgress(
                         "ownwork.run.members", Phrase.firstOf(members, NAMED, ", "), activity(now));
     }
 
-    Phrase activity(Instant now) {
+    /// Returns the stage and the position, such as "rebooting, 1 of 3".
+    public Phrase activity(Instant now) {
         var doing = Phrase.of("ownwork.stage." + stage.name());
         var state =
                 isAdvancing(now)
