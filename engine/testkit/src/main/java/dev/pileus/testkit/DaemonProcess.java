@@ -94,6 +94,11 @@ final class DaemonProcess {
         otherProgram = Optional.of(program);
     }
 
+    /// Sets the command that executes the daemon from its next start on.
+    synchronized void runUnder(List<String> wrapper) {
+        prefix = List.copyOf(wrapper);
+    }
+
     /// Simulates a reboot of the host: from its next start on, the daemon runs in a time namespace
     /// whose uptime counts from this call.
     synchronized void resetUptime() {

@@ -256,6 +256,12 @@ public abstract sealed class RealCluster implements AutoCloseable
         daemon(member).awaitReady();
     }
 
+    /// Sets a command, such as `env NAME=VALUE`, that executes a member's daemon from its next
+    /// start on. The command must not fork.
+    public void wrapDaemon(String member, String... wrapper) {
+        daemon(member).runUnder(List.of(wrapper));
+    }
+
     /// Starts a member's daemon without waiting, since one that lacks a quorum never becomes ready.
     public void launchDaemon(String member) {
         start(daemon(member));
