@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
+import dev.pileus.client.ServerClient;
 import dev.pileus.command.InProcessCommand.Result;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
+import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.history.HistoryRecorder;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LoopbackHosts;
 import dev.pileus.testkit.OwnCluster;
@@ -20,8 +26,10 @@ import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -102,8 +110,9 @@ class MaintainIT {
 
     @Test
     @RealPileus
-    void runsOnlyPastEveryGuardAndPausesForAnswers(PileusCluster cluster) throws IOException {
+    void runsOnlyPastEveryGuardAndPausesForAnswers(PileusCluster cluster) throws Exception {
         target = "unix:" + cluster.socket("m1");
+        beginHistory();
         var byHand =
                 new String[] {
                     "run",
@@ -137,10 +146,13 @@ class MaintainIT {
                 run("resume", "--answer=approve", "--command=echo other {member}"),
                 3,
                 "echo other m2");
+        assertThat(output("plan", "evacuate", "m2"))
+                .contains("Not during the rolling maintenance: m2 running the command (paused)");
         assertResult(
                 answering(List.of("what", "confirm"), "resume"),
                 0,
                 "The command has run on 1 member.");
+        assertThat(output("history")).contains("Command done: m2", "Rolling maintenance finished");
 
         assertResult(run(with(onM2, "--yes", "--production")), 3, "resume --answer approve");
         var elsewhere = InProcessCommand.in(home.resolve("elsewhere"));
@@ -154,6 +166,36 @@ class MaintainIT {
         assertResult(run("release", "--yes"), 4, "--production");
         assertResult(run("release", "--yes", "--production"), 0, "The cluster is released.");
         assertResult(run("release"), 0, "No run holds this cluster.");
+    }
+
+    /// Records the cluster for a moment, as the window does.
+    private void beginHistory() throws Exception {
+        var clock = Clock.systemUTC();
+        var saved =
+                new SavedConnection(
+                        "",
+                        List.of(Endpoint.parse(target)),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        try (var api =
+                ServerClient.open(
+                        ClientSettings.unix(Path.of(target.substring("unix:".length()))))) {
+            var image = FreshImage.read(api, EnumSet.allOf(UnreadPart.Part.class), PATIENCE, clock);
+            var folder = new HistoryFolder(directory());
+            try (var recorder =
+                    new HistoryRecorder(
+                            folder.of(image), List.of(), clock, HistoryRecorder.SIZE_LIMIT)) {
+                recorder.see(image);
+                recorder.flush();
+                folder.remember(recorder.store(), image, saved);
+            }
+        }
+    }
+
+    private String output(String... words) {
+        var result = InProcessCommand.in(directory()).run(with(words, "--connect", target));
+        return result.out() + result.err();
     }
 
     private void awaitReboots(LoopbackHosts hosts, int count, Process process, String name)

@@ -28,7 +28,6 @@ import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.rolling.RunState;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -144,13 +143,16 @@ class OwnWorkIT {
             window.awaitSaid("Remove m2 by force");
             window.photograph("own-work-repair-health");
             assertThat(window.says("Start its host")).isFalse();
+            assertThat(window.says("at least three members are online")).isFalse();
             window.click("#nav-history");
             window.awaitSaid("Database repair");
             window.photograph("own-work-repair-history");
             assertThat(history(window))
                     .contains("Database repair: Go on with the copy of m1")
                     .anyMatch(title -> title.matches("Failed: .*twice"));
-            window.act("member.remove", new Entity.Member("m3"));
+            window.click("#nav-health");
+            window.awaitSaid("Remove m3 by force");
+            window.robot().clickOn("Remove m3 by force");
             window.click("#plan-acknowledgement");
             window.click("#plan-run");
             window.awaitImage("m3 is removed", TIMEOUT, image -> image.member("m3").isEmpty());

@@ -140,7 +140,14 @@ public final class ClusterStatus {
                     case Trouble.NoLeader _, Trouble.NoAnswer _, Trouble.Unreachable _ -> true;
                     default -> false;
                 };
-        var text = Phrase.of("status.link.lost", lost.since(), why);
+        var loss = Phrase.of("status.link.lost", lost.since(), why);
+        var text =
+                OwnWork.of(image)
+                        .run()
+                        .filter(run -> run.stage().stopsHost() || run.stage().concernsAll())
+                        .map(run ->
+                                Phrase.of("ownwork.run.linkLost", loss, run.headline(lost.since())))
+                        .orElse(loss);
         var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? repairs() : List.of());
         choices.add(
                 new WindowNotice.Choice(

@@ -12,6 +12,7 @@ import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -101,7 +102,12 @@ public final class HealthWiring implements HealthView.Commands {
 
     @Override
     public void propose(ChangeRequest request) {
-        context.plans().propose(request);
+        if (request instanceof MemberRequest.Remove) {
+            // The action first reads the volumes and asks Ceph, which the plan needs.
+            context.shell().actions().run("member.remove", request.subject());
+        } else {
+            context.plans().propose(request);
+        }
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class MemberActions {
                                                 || member.condition() == MemberStatus.RESTORING),
                                 entity -> maintenance.evacuate(entity.name()))
                         .on("E")
-                        .unless(this::silence),
+                        .unless(entity -> conflict(entity).or(() -> silence(entity))),
                 lifetime);
         actions.add(
                 Action.of(
@@ -63,7 +63,7 @@ public final class MemberActions {
                                 members(member -> member.condition().inMaintenance()),
                                 entity -> maintenance.restore(entity.name()))
                         .on("R")
-                        .unless(this::silence),
+                        .unless(entity -> conflict(entity).or(() -> silence(entity))),
                 lifetime);
         actions.add(
                 Action.of(
@@ -73,7 +73,7 @@ public final class MemberActions {
                                 entity -> !named(entity).isEmpty(),
                                 entity -> changes.edit(named(entity)))
                         .on("F2")
-                        .unless(_ -> restriction()),
+                        .unless(entity -> conflict(entity).or(this::restriction)),
                 lifetime);
         actions.add(
                 Action.of(
@@ -116,16 +116,22 @@ public final class MemberActions {
     }
 
     /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
-    /// answer, a run or a repair forbids them, or this client is restricted.
+    /// answer, or this client is restricted.
     private Optional<Phrase> silence(Entity entity) {
-        var refusal = OwnWork.of(cluster.image().get()).refusal(entity.name());
-        if (refusal.isPresent()) {
-            return refusal.map(Remark::headline);
-        }
+
         return member(entity)
                 .filter(MemberImage::isSilent)
                 .map(member -> Phrase.of("plan.obstacle.offline", member.name()))
                 .or(this::restriction);
+    }
+
+    /// Returns the rolling maintenance or the repair that forbids changing a selected member.
+    private Optional<Phrase> conflict(Entity entity) {
+        var work = OwnWork.of(cluster.image().get());
+        return named(entity).stream()
+                .flatMap(name -> work.refusal(name).stream())
+                .map(Remark::headline)
+                .findFirst();
     }
 
     private Optional<Phrase> restriction() {

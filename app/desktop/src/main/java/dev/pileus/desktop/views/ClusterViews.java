@@ -8,8 +8,7 @@ import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.status.States;
+import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -46,16 +45,7 @@ public final class ClusterViews {
                         new WarningTable());
         listings.forEach(listing -> shell.views().add(view(listing), lifetime));
         lifetime.follow(
-                cluster.image(),
-                image ->
-                        shell.silentMembers()
-                                .set(
-                                        States.silent(image).stream()
-                                                .filter(
-                                                        Predicate.not(
-                                                                OwnWork.of(image)::expectsOutage))
-                                                .sorted()
-                                                .toList()));
+                cluster.image(), image -> shell.silentMembers().set(MemberStanding.missing(image)));
         lifetime.follow(
                 shell.views().shown(),
                 view ->

@@ -156,6 +156,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
 
     @Override
     public CountBadge badge(ClusterImage image) {
-        return new CountBadge(image.members().size(), Tone.NEUTRAL, States.silent(image).size());
+        return new CountBadge(
+                image.members().size(), Tone.NEUTRAL, MemberStanding.missing(image).size());
     }
 }

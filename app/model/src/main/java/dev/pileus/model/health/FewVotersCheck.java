@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -19,7 +20,8 @@ final class FewVotersCheck implements HealthCheck {
         }
         var voters = voters(run.image()).stream().map(MemberImage::name).toList();
         if (voters.size() < ENOUGH) {
-            int members = run.image().members().size();
+            long members =
+                    run.image().members().stream().filter(one -> !OwnWork.isLeftOut(one)).count();
             run.found(
                     Severity.WARNING,
                     Finding.CLUSTER,

@@ -54,6 +54,9 @@ final class OwnWorkFindings {
     }
 
     static Remedy waitForRun() {
-        return Remedy.open(Phrase.of("ownwork.health.advice"), Remedy.Page.ROLLING);
+        return new Remedy(
+                Phrase.of("ownwork.health.advice"),
+                Phrase.of("ownwork.health.show"),
+                new Remedy.Step.Open(Remedy.Page.ROLLING));
     }
 }

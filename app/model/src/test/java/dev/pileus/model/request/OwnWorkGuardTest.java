@@ -36,7 +36,8 @@ class OwnWorkGuardTest {
         "REBOOT, false, true",
         "REBOOT, true, true",
         "RESTORE, false, true",
-        "RESTORE, true, false"
+        "RESTORE, true, false",
+        "UPDATE, true, true"
     })
     void refusesARestoreUnlessTheRunIsPausedWithTheHostUp(
             Stage stage, boolean paused, boolean refused) {

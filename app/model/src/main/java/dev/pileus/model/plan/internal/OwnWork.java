@@ -8,10 +8,8 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 
-/// What consoles are doing to a cluster: a rolling maintenance, and the members that a
-/// database
-/// repair has left out. Both are read from marks in the cluster, so all consoles and
-/// commands
+/// What consoles are doing to a cluster: a rolling maintenance, and the members that a database
+/// repair has left out. Both are read from marks in the cluster, so all consoles and commands
 /// agree. Creating the value costs one look-up of a profile.
 public final class OwnWork {
     /// The member setting that marks a member as left out; its value names the survivor. It
@@ -83,7 +81,7 @@ public final class OwnWork {
     }
 
     /// Returns why no plan may change the member or put instances on it. A paused run refuses plans
-    /// only while the host may go down, so that the cause of the pause can be fixed.
+    /// only while a daemon may go down, so that the cause of the pause can be fixed.
     public Optional<Remark> refusal(String member) {
         if (isLeftOut(member)) {
             return Optional.of(
@@ -93,7 +91,8 @@ public final class OwnWork {
                             Phrase.of("ownwork.leftOut.advice")));
         }
         return run.filter(one -> one.stage().concernsAll() || one.members().contains(member))
-                .filter(one -> !one.paused() || one.stage().stopsHost())
+                .filter(one ->
+                        !one.paused() || one.stage().stopsHost() || one.stage().concernsAll())
                 .map(one -> one.refusal(image.takenAt()));
     }
 }

@@ -2,9 +2,12 @@ package dev.pileus.model.status.internal;
 
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.States;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.function.Predicate;
 
 /// The colour and the name of a member's state, with its part in a rolling maintenance.
 public record MemberStanding(Tone tone, Phrase name) {
@@ -20,6 +23,14 @@ public record MemberStanding(Tone tone, Phrase name) {
             return of(member);
         }
         return new MemberStanding(work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION, activity.get());
+    }
+
+    /// Returns the sorted names of the members that do not answer although no run expects that.
+    public static List<String> missing(ClusterImage image) {
+        return States.silent(image).stream()
+                .filter(Predicate.not(OwnWork.of(image)::expectsOutage))
+                .sorted()
+                .toList();
     }
 
     /// Returns the standing of a member outside of any run.
