@@ -3,6 +3,7 @@ package dev.pileus.command;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.repair.internal.UpdateCommands;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.text.Phrase;
@@ -86,16 +87,24 @@ final class HostOptions {
     private @Nullable String update;
 
     @Option(
-            names = "--reboot-command",
+            names = "--upgrade-command",
             paramLabel = "COMMAND",
             order = 115,
+            description =
+                    "with update --reboot: upgrades the other packages of an evacuated host; empty to leave that out")
+    private @Nullable String upgrade;
+
+    @Option(
+            names = "--reboot-command",
+            paramLabel = "COMMAND",
+            order = 116,
             description = "reboots the host")
     private @Nullable String reboot;
 
     @Option(
             names = "--boot-id-command",
             paramLabel = "COMMAND",
-            order = 116,
+            order = 117,
             description = "prints a text that changes with each boot, and only then")
     private @Nullable String bootId;
 
@@ -127,12 +136,23 @@ final class HostOptions {
         return new HostAccess(ways.isEmpty() ? otherwise.usual() : ways.getFirst(), exceptions);
     }
 
+    /// Returns the commands of a new run. `--update-command` also drops the preset's upgrade of the
+    /// other packages, since the hosts may use another package manager.
+    HostCommands fromPreset(HostCommands preset) {
+        return commands(update == null ? preset : preset.withUpdate(update));
+    }
+
     HostCommands commands(HostCommands otherwise) {
+        var before = UpdateCommands.parse(otherwise.update());
+        var updates =
+                new UpdateCommands(
+                        requireNonNullElse(update, before.daemon()),
+                        requireNonNullElse(upgrade, before.otherPackages()));
         return new HostCommands(
                 requireNonNullElse(directory, otherwise.stateDirectory()),
                 requireNonNullElse(backup, otherwise.backup()),
                 requireNonNullElse(download, otherwise.download()),
-                requireNonNullElse(update, otherwise.update()),
+                updates.text(),
                 requireNonNullElse(reboot, otherwise.reboot()),
                 requireNonNullElse(bootId, otherwise.bootId()),
                 otherwise.command());

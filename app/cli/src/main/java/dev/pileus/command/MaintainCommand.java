@@ -54,7 +54,10 @@ final class MaintainCommand {
             name = "update",
             description = "Updates the daemons of all members together, without evacuating them.")
     static final class Update extends StartRunCommand {
-        @Option(names = "--reboot", description = "then reboot one member after the other")
+        @Option(
+                names = "--reboot",
+                description =
+                        "then upgrade the other packages and reboot, one member after the other")
         boolean reboot;
 
         @Override

@@ -172,7 +172,7 @@ abstract class StartRunCommand extends RunnerCommand {
                 mode,
                 ask,
                 hosts.access(HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
-                complete(hosts.commands(preset(image))),
+                complete(hosts.fromPreset(preset(image))),
                 limits());
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.repair.internal.UpdateCommands;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
@@ -31,6 +32,7 @@ final class HostInputs {
 
     final StringProperty stateDirectory = new SimpleStringProperty("");
     final StringProperty bootId = new SimpleStringProperty("");
+    final StringProperty otherPackages = new SimpleStringProperty("");
     private final Map<Step, StringProperty> templates = new EnumMap<>(Step.class);
 
     HostInputs(HostAccess access, HostCommands commands) {
@@ -54,8 +56,23 @@ final class HostInputs {
         bootId.set(commands.bootId());
         template(Step.BACKUP).set(commands.backup());
         template(Step.DOWNLOAD).set(commands.download());
-        template(Step.UPDATE).set(commands.update());
+        var update = UpdateCommands.parse(commands.update());
+        template(Step.UPDATE).set(update.daemon());
+        otherPackages.set(update.otherPackages());
         template(Step.REBOOT).set(commands.reboot());
+    }
+
+    /// Clears a preset's upgrade of the other packages when its update command is edited, since the
+    /// hosts may use another package manager.
+    void dropUpgradeOnEdit(List<HostCommands.Preset> presets) {
+        template(Step.UPDATE)
+                .addListener((_, before, _) -> {
+                    var edited = new UpdateCommands(before, otherPackages.get()).text();
+                    if (presets.stream()
+                            .anyMatch(preset -> preset.commands().update().equals(edited))) {
+                        otherPackages.set("");
+                    }
+                });
     }
 
     StringProperty template(Step step) {
@@ -64,7 +81,7 @@ final class HostInputs {
 
     List<ObservableValue<?>> typed() {
         var all = new ArrayList<ObservableValue<?>>(templates.values());
-        all.addAll(List.of(way, destination, exceptions, stateDirectory, bootId));
+        all.addAll(List.of(way, destination, exceptions, stateDirectory, bootId, otherPackages));
         return all;
     }
 
@@ -99,7 +116,7 @@ final class HostInputs {
                 stateDirectory.get().strip(),
                 text(Step.BACKUP),
                 text(Step.DOWNLOAD),
-                text(Step.UPDATE),
+                new UpdateCommands(text(Step.UPDATE), otherPackages.get().strip()).text(),
                 text(Step.REBOOT),
                 bootId.get().strip(),
                 text(Step.COMMAND));

@@ -65,6 +65,10 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
         }
         var grid = new GridPane(12, 6);
         for (var step : HostScript.steps(job)) {
+            if (step == Step.REBOOT && job.updates()) {
+                add(grid, "upgrade", Phrase.of("rolling.upgrade"), inputs.otherPackages)
+                        .setPromptText(messages.text("rolling.command.optional"));
+            }
             var field = add(grid, RunWords.word(step), RunWords.step(step), inputs.template(step));
             boolean optional = step == Step.BACKUP || step == Step.DOWNLOAD;
             field.setPromptText(

@@ -81,13 +81,17 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     }
 
     private static HostInputs proposedHosts(Optional<RollingRequest> last, ClusterImage image) {
-        return new HostInputs(
-                last.map(RollingRequest::access)
-                        .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
-                last.map(RollingRequest::commands)
-                        .map(saved ->
-                                SavedCommands.withCurrentDefaults(saved, image.server().product()))
-                        .orElseGet(() -> HostCommands.usual(image.server().product())));
+        var proposed =
+                new HostInputs(
+                        last.map(RollingRequest::access)
+                                .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
+                        last.map(RollingRequest::commands)
+                                .map(saved ->
+                                        SavedCommands.withCurrentDefaults(
+                                                saved, image.server().product()))
+                                .orElseGet(() -> HostCommands.usual(image.server().product())));
+        proposed.dropUpgradeOnEdit(HostCommands.presets(image.server().product()));
+        return proposed;
     }
 
     @Override

@@ -83,6 +83,19 @@ class RollingWizardIT {
     }
 
     @Test
+    void dropsTheProposedUpgradeWithAnotherUpdateCommand() {
+        open("1100x700");
+        start(new Entity.Member("node2"));
+        console.click("#rolling-job-update-and-reboot");
+        console.click("#wizard-next");
+        console.awaitSaid("--with-new-pkgs");
+        console.type("#rolling-command-update", "update-daemon");
+        assertThat(console.says("--with-new-pkgs")).isFalse();
+        console.type("#rolling-command-upgrade", "upgrade-host {member}");
+        console.awaitSaid("upgrade-host node1");
+    }
+
+    @Test
     @SuppressWarnings("unchecked")
     void refusesBadInputAndAHostThatIsNotReached() {
         open("1100x700");

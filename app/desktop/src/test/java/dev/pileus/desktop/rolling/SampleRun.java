@@ -29,7 +29,8 @@ import java.util.Optional;
 
 /// Builds the states of an update with reboots. Members go from the highest number to `node1`.
 final class SampleRun {
-    private static final List<Step> TURN = Job.REBOOT.turnSteps();
+    private static final List<Step> TURN =
+            RollingRequest.of(Job.UPDATE_AND_REBOOT, List.of(), Product.INCUS).turnSteps();
 
     private final Map<String, Map<Step, StepState>> steps = new LinkedHashMap<>();
     private final Map<String, VersionBoard.Row> versions = new LinkedHashMap<>();
@@ -73,6 +74,7 @@ final class SampleRun {
                         gate(Gate.State.OPEN, "3 of 3 voters answer"),
                         gate(Gate.State.PASSED, "No new errors under Health"));
         return run.step(name, Step.EVACUATE, StepState.Status.DONE, "")
+                .step(name, Step.COMMAND, StepState.Status.DONE, "")
                 .step(name, Step.REBOOT, StepState.Status.RUNNING, "");
     }
 

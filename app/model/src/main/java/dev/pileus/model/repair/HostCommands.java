@@ -1,6 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.repair.internal.UpdateCommands;
 import java.util.List;
 
 /// The shell commands of a rolling maintenance, which run as root on the members' hosts. In each,
@@ -11,7 +12,8 @@ import java.util.List;
 /// @param backup prints an SQL dump of the cluster's database; blank for no backup
 /// @param download fetches packages without installing them, or checks that they can be installed;
 ///   blank to leave that step out
-/// @param update installs the packages and restarts the daemon
+/// @param update installs the packages and restarts the daemon. Final lines that begin with
+///   `#pileus-before-reboot: ` hold a command that upgrades each evacuated host before its reboot
 /// @param bootId prints a text that changes with each boot, and only then
 /// @param command the administrator's own, for a run that executes one
 public record HostCommands(
@@ -24,12 +26,6 @@ public record HostCommands(
         String command) {
     private static final String REBOOT = "systemctl reboot";
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
-
-    /// Waits for dpkg's lock, and keeps needrestart from restarting Ceph or OVN on all hosts at
-    /// once.
-    private static final String APT =
-            "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -y"
-                    + " -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold ";
 
     /// Fails if snapd would refuse a refresh: during another change, or while `lxc` runs.
     private static final String SNAP_CHECK =
@@ -70,7 +66,7 @@ public record HostCommands(
                                     directory,
                                     "pileus-engine sql global .dump",
                                     "ls /root/pileus-engine.deb",
-                                    APT + "install /root/pileus-engine.deb"));
+                                    AptCommands.install("/root/pileus-engine.deb")));
         };
     }
 
@@ -79,16 +75,10 @@ public record HostCommands(
         return presets(product).getFirst().commands();
     }
 
-    /// Upgrades only the daemon's installed packages, since all hosts do so together and in
-    /// service.
     private static Preset apt(String daemon, String directory, String backup) {
-        var install = "install --only-upgrade --no-remove '^" + daemon + "(-.*)?$'";
-        return preset(
-                "apt",
-                directory,
-                backup,
-                "apt-get update && " + APT + "--download-only " + install,
-                APT + install);
+        var apt = new AptCommands(daemon);
+        var update = new UpdateCommands(apt.update(), apt.upgrade());
+        return preset("apt", directory, backup, apt.download(), update.text());
     }
 
     private static Preset preset(

@@ -114,7 +114,11 @@ final class Decisions {
                 if (member.step(Step.EVACUATE).isEmpty()) {
                     yield untouched ? List.of(step, Step.SETTLE) : List.of(step);
                 }
-                yield state.isRunning() ? List.of(step, Step.RESTORE, Step.SETTLE) : List.of(step);
+                // A host with half-installed packages may not boot.
+                if (state.isRunning()) {
+                    yield List.of(step, Step.REBOOT, Step.RESTORE, Step.SETTLE);
+                }
+                yield untouched ? List.of(step) : List.of(step, Step.REBOOT);
             }
             case RESTORE -> List.of(step, Step.SETTLE);
             case CHECK, BACKUP, DOWNLOAD, UPDATE, SETTLE -> List.of(step);
@@ -135,7 +139,9 @@ final class Decisions {
             throw new RollingRunner.RefusedException(obstacles);
         }
         var lost = run.members().stream().filter(one -> losesEvidence(before, after, one)).toList();
-        if (!before.phases().equals(after.phases()) || !lost.isEmpty()) {
+        if (!before.phases().equals(after.phases())
+                || !before.turnSteps().equals(after.turnSteps())
+                || !lost.isEmpty()) {
             throw new RollingRunner.RefusedException(
                     lost.isEmpty()
                             ? Phrase.of("rollingrun.refused.phases")

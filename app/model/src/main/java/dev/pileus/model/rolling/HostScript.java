@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +34,20 @@ public record HostScript(Phrase way, List<Line> lines) {
                 .toList();
     }
 
+    /// Returns the steps of a request that run a command on a host, in order.
+    static List<Step> steps(RollingRequest request) {
+        var steps = new ArrayList<>(steps(request.job()));
+        if (request.upgradesHosts()) {
+            steps.add(steps.indexOf(Step.REBOOT), Step.COMMAND);
+        }
+        return steps;
+    }
+
     /// Returns a member's commands before a plan exists. They include the backup command, although
     /// only one member will run it.
     public static HostScript preview(RollingRequest request, ClusterMember member) {
         var steps = new EnumMap<Step, StepState>(Step.class);
-        steps(request.job()).forEach(step -> steps.put(step, StepState.PENDING));
+        steps(request).forEach(step -> steps.put(step, StepState.PENDING));
         return of(
                 request,
                 new MemberRun(
@@ -63,7 +73,7 @@ public record HostScript(Phrase way, List<Line> lines) {
                 };
         return new HostScript(
                 way,
-                steps(request.job()).stream()
+                steps(request).stream()
                         .filter(step -> member.step(step).isPresent())
                         .filter(step -> !request.template(step).isBlank())
                         .map(step ->

@@ -52,7 +52,7 @@ public record MemberRun(
         }
     }
 
-    /// The maintenance steps of a member, in execution order.
+    /// The maintenance steps of a member. [RollingRequest#turnSteps] orders those of a turn.
     public enum Step {
         /// Checks that the host is reachable and belongs to the member.
         CHECK,

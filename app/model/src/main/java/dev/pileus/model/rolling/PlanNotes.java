@@ -72,6 +72,9 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
 
     List<Remark> notes(List<RollingPlan.Turn> turns, List<MemberRun> members) {
         var texts = new ArrayList<Phrase>(List.of(backup(members)));
+        if (request.job() == Job.UPDATE_AND_REBOOT && !request.upgradesHosts()) {
+            texts.add(Phrase.of("rollingrun.note.noUpgrade"));
+        }
         int byHand = reached(Way.BY_HAND).size();
         if (request.job().reboots() && byHand < members.size()) {
             texts.add(Phrase.of("rollingrun.note.bootId"));

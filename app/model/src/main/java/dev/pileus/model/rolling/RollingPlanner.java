@@ -146,7 +146,7 @@ final class RollingPlanner {
                             steps.put(step, StepState.PENDING);
                         }
                     });
-            request.job().turnSteps().forEach(step -> steps.put(step, StepState.PENDING));
+            request.turnSteps().forEach(step -> steps.put(step, StepState.PENDING));
             var url = image.member(name).map(one -> one.member().url()).orElse("");
             members.add(
                     new MemberRun(

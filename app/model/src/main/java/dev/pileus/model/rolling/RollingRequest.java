@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.api.Product;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.repair.internal.UpdateCommands;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
@@ -64,7 +65,7 @@ public record RollingRequest(
             return reboots() || this == COMMAND;
         }
 
-        /// Returns the steps that each member goes through in its turn.
+        /// Returns the steps that every turn of this job has; see [RollingRequest#turnSteps].
         public List<Step> turnSteps() {
             return switch (this) {
                 case UPDATE -> List.of();
@@ -142,6 +143,19 @@ public record RollingRequest(
         return Stream.of(Phase.values()).filter(this::has).toList();
     }
 
+    /// Returns whether each host's other packages are upgraded between its evacuation and its
+    /// reboot, as the step `COMMAND`.
+    public boolean upgradesHosts() {
+        return job == Job.UPDATE_AND_REBOOT && !template(Step.COMMAND).isBlank();
+    }
+
+    /// Returns the steps that each member goes through in its turn, in order.
+    public List<Step> turnSteps() {
+        return upgradesHosts()
+                ? List.of(Step.EVACUATE, Step.COMMAND, Step.REBOOT, Step.RESTORE, Step.SETTLE)
+                : job.turnSteps();
+    }
+
     private boolean has(Phase phase) {
         return switch (phase) {
             case CHECK -> true;
@@ -157,9 +171,12 @@ public record RollingRequest(
         return switch (step) {
             case BACKUP -> commands.backup();
             case DOWNLOAD -> commands.download();
-            case UPDATE -> commands.update();
+            case UPDATE -> UpdateCommands.parse(commands.update()).daemon();
             case REBOOT -> commands.reboot();
-            case COMMAND -> commands.command();
+            case COMMAND ->
+                    job.updates()
+                            ? UpdateCommands.parse(commands.update()).otherPackages()
+                            : commands.command();
             case CHECK, EVACUATE, RESTORE, SETTLE -> "";
         };
     }

@@ -88,7 +88,7 @@ final class RunFile {
                 && run.members().stream()
                         .map(member -> member.steps().keySet())
                         .allMatch(steps ->
-                                steps.containsAll(job.turnSteps())
+                                steps.containsAll(run.request().turnSteps())
                                         && steps.contains(Step.UPDATE) == job.updates());
     }
 

@@ -141,7 +141,7 @@ public record RunState(
     /// Returns the current step of the members being maintained; empty between turns.
     public Optional<Step> step() {
         var current = inTurn();
-        return request.job().turnSteps().stream()
+        return request.turnSteps().stream()
                 .filter(step -> current.stream().anyMatch(member -> member.needs(step)))
                 .findFirst();
     }

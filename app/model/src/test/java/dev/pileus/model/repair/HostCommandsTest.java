@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.repair.internal.SavedCommands;
+import dev.pileus.model.repair.internal.UpdateCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +24,41 @@ class HostCommandsTest {
 
     @TempDir Path programs;
 
+    @BeforeEach
+    void installTools() throws IOException {
+        install("grep", "exec /bin/grep \"$@\"");
+        install("seq", "echo 1 2 3");
+        install("sleep", ":");
+    }
+
+    @Test
+    void waitsForTheLockOfTheListsAndGivesUpInTheEnd() throws Exception {
+        install(
+                "apt-get",
+                """
+                [ -e "$PATH/free" ] && exit
+                echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 780 (hold)' >&2
+                exit 100\
+                """);
+        assertThat(run(incus.download()).exitCode()).isEqualTo(100);
+
+        install("sleep", ": > \"$PATH/free\"");
+        assertThat(run(incus.download()).isDone()).isTrue();
+    }
+
+    @Test
+    void upgradesTheOtherPackagesOnlyIfTheDaemonStaysAsItIs() throws Exception {
+        var upgrade = UpdateCommands.parse(incus.update()).otherPackages();
+        var apt = "if [ $1 = -s ]; then echo 'Inst %s'; else echo \"$@\"; fi";
+        install("apt-get", apt.replace("%s", "hello [2.10-5]"));
+        assertThat(run(upgrade).output()).endsWith("--with-new-pkgs upgrade");
+
+        install("apt-get", apt.replace("%s", "incus-base [6.0.4-2+deb13u12]"));
+        var refused = run(upgrade);
+        assertThat(refused.isDone()).isFalse();
+        assertThat(refused.output()).endsWith("needs an update of all members");
+    }
+
     @Test
     void upgradesOnlyTheDaemonAndWaitsForTheLock() throws Exception {
         install("apt-get", "echo suspend=$NEEDRESTART_SUSPEND \"$@\"");
@@ -30,7 +67,7 @@ class HostCommandsTest {
                 .contains("suspend=1", "-o DPkg::Lock::Timeout=600")
                 .endsWith("install --only-upgrade --no-remove ^incus(-.*)?$");
         assertThat(run(incus.download()).output())
-                .contains("--download-only install --only-upgrade");
+                .contains("Error-Mode=any update", "--download-only install --only-upgrade");
     }
 
     @Test
@@ -42,7 +79,6 @@ class HostCommandsTest {
 
     @Test
     void findsWhatWouldBlockASnapRefresh() throws Exception {
-        install("grep", "exec /bin/grep \"$@\"");
         install("cat", "echo 0::/system.slice/snap.lxd.daemon.service");
         install("snap", "echo '7   Doing   today'");
         assertThat(run(snap.download()).isDone()).isFalse();

@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Product;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -27,6 +28,13 @@ class RunResumeTest {
     void takesEveryStepOnceWhereverItIsKilled(Job job) {
         killEverywhere(
                 () -> new FakeCluster(3), cluster -> FakeConsole.request(job, cluster.names));
+    }
+
+    @Test
+    void upgradesEachHostOnceWhereverItIsKilled() {
+        killEverywhere(
+                () -> new FakeCluster(3),
+                cluster -> RollingRequest.of(Job.UPDATE_AND_REBOOT, cluster.names, Product.INCUS));
     }
 
     @Test

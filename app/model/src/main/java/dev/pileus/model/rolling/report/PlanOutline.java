@@ -3,6 +3,7 @@ package dev.pileus.model.rolling.report;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.RollingPlan;
+import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -38,16 +39,19 @@ public final class PlanOutline {
             items.add(
                     new Item(
                             items.size() + 1,
-                            Phrase.of(
-                                    plan.request().job().reboots()
-                                            ? "rolling.order.reboot"
-                                            : "rolling.order.command",
-                                    String.join(", ", turn.members())),
+                            Phrase.of(turnKey(plan.request()), String.join(", ", turn.members())),
                             turn.members().size() == 1 && role != null
                                     ? RunWords.role(role)
                                     : Phrase.verbatim(turn.domain())));
         }
         return items;
+    }
+
+    private static String turnKey(RollingRequest request) {
+        if (request.upgradesHosts()) {
+            return "rolling.order.upgrade";
+        }
+        return request.job().reboots() ? "rolling.order.reboot" : "rolling.order.command";
     }
 
     /// Returns the number of hosts on which the console runs the commands itself.

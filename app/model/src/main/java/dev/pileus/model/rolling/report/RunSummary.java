@@ -53,7 +53,7 @@ public record RunSummary(RunState run) {
     /// are maintained one after the other; before that, the check, backup and update steps.
     public List<Step> columns() {
         if (run.phase() == Phase.TURNS) {
-            return run.request().job().turnSteps();
+            return run.request().turnSteps();
         }
         return Stream.of(Step.CHECK, Step.BACKUP, Step.DOWNLOAD, Step.UPDATE)
                 .filter(step -> run.members().stream().anyMatch(one -> one.step(step).isPresent()))
@@ -163,9 +163,7 @@ public record RunSummary(RunState run) {
         return run.step()
                 .map(step ->
                         Phrase.of(
-                                isPreparing()
-                                        ? "rolling.doing.prepare"
-                                        : "rolling.doing." + RunWords.word(step),
+                                isPreparing() ? "rolling.doing.prepare" : activityKey(step),
                                 RunWords.names(run.turn()),
                                 reached,
                                 total,
@@ -176,6 +174,12 @@ public record RunSummary(RunState run) {
                                         Phrase.of(
                                                 "rolling.doing.prepare", next, reached + 1, total)))
                 .orElseGet(() -> Phrase.of("rolling.phase.turns"));
+    }
+
+    private String activityKey(Step step) {
+        return step == Step.COMMAND && run.request().upgradesHosts()
+                ? "rolling.doing.upgrade"
+                : "rolling.doing." + RunWords.word(step);
     }
 
     /// Returns whether the current members wait for the preconditions of their first step, or for
