@@ -70,12 +70,13 @@ final class RequestCheck {
         if (!osName.replace(" ", "").equalsIgnoreCase("IncusOS")) {
             return Optional.empty();
         }
-        var defaults = HostCommands.usual(product);
-        var commands = request.commands();
+        var defaults = request.with(HostCommands.usual(product));
         boolean needsShell =
                 !request.members().stream().allMatch(request::isByHand)
-                        || (request.job().reboots() && commands.reboot().equals(defaults.reboot()))
-                        || (request.job().updates() && commands.update().equals(defaults.update()));
+                        || HostScript.steps(request).stream()
+                                .filter(step -> !request.template(step).isBlank())
+                                .anyMatch(step ->
+                                        request.template(step).equals(defaults.template(step)));
         return needsShell
                 ? Optional.of(Phrase.of("rollingrun.obstacle.incusOs"))
                 : Optional.empty();
