@@ -8,9 +8,11 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The expected location and power state of one instance after a plan has run.
@@ -42,6 +44,20 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
     /// restore, in the order in which the server handles them. Omits instances that the plan
     /// deletes.
     static List<Goal> of(Plan plan) {
+        var atRisk =
+                StartRisk.in(plan).stream()
+                        .flatMap(risk -> risk.instances().stream())
+                        .collect(Collectors.toSet());
+        // A failed start is no success, even if it was predicted.
+        return predicted(plan).stream()
+                .map(one ->
+                        one.upBefore && atRisk.contains(one.key)
+                                ? new Goal(one.key, one.from, one.to, true, Power.UP)
+                                : one)
+                .toList();
+    }
+
+    private static List<Goal> predicted(Plan plan) {
         var member = plan.member();
         return switch (plan) {
             case EvacuationPlan evacuation ->

@@ -3,15 +3,13 @@ package dev.pileus.model.health;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
-import dev.pileus.model.health.internal.MemoryEstimate;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.plan.internal.start.MemoryEstimate;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -21,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -30,14 +27,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes [Headroom]. The cluster state has no memory usage per instance, so all the memory in
-/// use on a member is divided among its running instances that can move. None is assumed to need
-/// more than its `limits.memory`; a virtual machine needs its full limit. Not thread-safe.
+/// Computes [Headroom]: whether the best placement has room for the figures of [MemoryEstimate].
+/// Plans check the same figures on the targets that the server will choose. Not thread-safe.
 final class HeadroomEstimate {
-    private final ClusterImage image;
     private final Map<String, List<Instance>> instances;
     private final EligibleMembers eligible;
     private final InstancePrediction prediction;
+    private final MemoryEstimate memory;
     private final List<Doubt> doubts = new ArrayList<>();
 
     /// The free memory in bytes of each member that can receive instances; empty if the member does
@@ -47,10 +43,10 @@ final class HeadroomEstimate {
     private final Map<Set<EligibleMembers.Needs>, Targets> targets = new HashMap<>();
 
     HeadroomEstimate(ClusterImage image) {
-        this.image = image;
         instances = image.instancesByMember();
         eligible = new EligibleMembers(image);
         prediction = new InstancePrediction(image);
+        memory = new MemoryEstimate(image, instances);
         doubts.addAll(Doubt.aboutMemberList(image));
         doubts.addAll(Doubt.aboutInstances(image, List.of()));
         Stream.of(Part.POOLS, Part.NETWORKS, Part.PROJECTS)
@@ -59,14 +55,7 @@ final class HeadroomEstimate {
             if (member.answers()
                     && !member.condition().inMaintenance()
                     && !UpgradeWait.isWaiting(member.member())) {
-                free.put(
-                        member.name(),
-                        memory(member.name())
-                                .map(load ->
-                                        OptionalLong.of(
-                                                Math.max(
-                                                        0, load.memoryTotal() - load.memoryUsed())))
-                                .orElse(OptionalLong.empty()));
+                free.put(member.name(), memory.free(member.name()));
             }
         }
     }
@@ -106,21 +95,20 @@ final class HeadroomEstimate {
             var moving =
                     running.stream().filter(one -> prediction.hindrance(one).isEmpty()).toList();
             staying += running.size() - moving.size();
-            var load = memory(member);
-            if (!moving.isEmpty() && load.isEmpty()) {
+
+            if (!moving.isEmpty() && memory.free(member).isEmpty()) {
                 return untold(List.of(member));
             }
-            load.ifPresent(known -> add(demands, moving, known.memoryUsed()));
+            add(demands, moving);
         }
         return place(demands, leaving, staying);
     }
 
-    private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving, long used) {
-        var sizes = MemoryEstimate.of(moving, used);
+    private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving) {
         for (var instance : moving) {
             var demand = demands.computeIfAbsent(eligible.needs(instance), _ -> new Demand());
             demand.instances.add(instance);
-            demand.sizes.add(sizes.applyAsLong(instance));
+            demand.sizes.add(memory.needed(instance));
         }
     }
 
@@ -197,7 +185,7 @@ final class HeadroomEstimate {
                     return new Targets(
                             members,
                             members.stream().mapToLong(this::free).sum(),
-                            members.stream().filter(name -> memory(name).isEmpty()).toList());
+                            members.stream().filter(name -> memory.free(name).isEmpty()).toList());
                 });
     }
 
@@ -208,12 +196,6 @@ final class HeadroomEstimate {
 
     private long free(String member) {
         return free.getOrDefault(member, OptionalLong.empty()).orElse(0);
-    }
-
-    private Optional<MemberLoad> memory(String member) {
-        return image.member(member)
-                .flatMap(MemberImage::load)
-                .filter(load -> load.memoryTotal() > 0);
     }
 
     private static Headroom untold(List<String> members) {

@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
@@ -79,7 +80,12 @@ public final class CautionTexts {
                             Phrase.of("placement.caution.unsure", InstanceTexts.names(unsure)),
                             ScriptletTexts.explained(why));
             case Caution.Uncertain(var doubts) ->
-                    caution(Phrase.of("plan.caution.uncertain"), DoubtTexts.of(doubts));
+                    StartRisk.of(caution)
+                            .map(StartRisk::remark)
+                            .or(() ->
+                                    caution(
+                                            Phrase.of("plan.caution.uncertain"),
+                                            DoubtTexts.of(doubts)));
             case Caution.StaleImage() -> caution(Phrase.of("plan.caution.stale"));
             case Caution.HolderOffline(var held, var holder) ->
                     caution(

@@ -3,9 +3,11 @@ package dev.pileus.model.members;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
+import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -168,6 +170,9 @@ public record InstanceMove(
 
     private InstanceMove cautioned(ClusterImage image) {
         var all = new ArrayList<>(ScriptedMoves.cautions(image, moves));
+        if (hindrances.isEmpty()) {
+            all.addAll(MoveStarts.cautions(image, moves));
+        }
         if (undone.isEmpty()) {
             all.addAll(TiedMoves.cautions(image, moves));
         }

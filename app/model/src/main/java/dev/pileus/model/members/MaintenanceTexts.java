@@ -12,6 +12,7 @@ import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -72,10 +73,12 @@ final class MaintenanceTexts {
 
     private PlanSheet restore(RestorePlan plan) {
         var member = plan.member();
+        var risks = StartRisk.in(plan);
         var rows =
                 Stream.concat(
                                 plan.returning().stream().map(this::row),
-                                plan.starting().stream().map(one -> startingRow(member, one)))
+                                plan.starting().stream()
+                                        .map(one -> startingRow(member, one, risks)))
                         .toList();
         return new PlanSheet(
                 messages.text("plan.restore.title", member),
@@ -155,18 +158,28 @@ final class MaintenanceTexts {
                 one.from(),
                 messages.text(InstanceTexts.meanwhile(one.meanwhile())),
                 messages.text("plan.why.origin"),
-                Tone.OK);
+                one.meanwhile() == UserImpact.STARTS_THERE ? Tone.OK : tone(one.meanwhile()));
     }
 
-    private PlanSheet.Row startingRow(String member, InstanceKey one) {
+    private PlanSheet.Row startingRow(String member, InstanceKey one, List<StartRisk> risks) {
+        var failure =
+                risks.stream()
+                        .filter(risk -> risk.instances().contains(one))
+                        .findFirst()
+                        .map(risk ->
+                                risk.isCertain()
+                                        ? UserImpact.STOPPED_BY_FAILURE
+                                        : UserImpact.NOT_PREDICTABLE);
         return new PlanSheet.Row(
                 one,
                 one.title(),
                 messages.text("plan.startsAgain"),
                 member,
-                messages.text("plan.meanwhile.startsAgain"),
+                messages.text(
+                        failure.map(InstanceTexts::meanwhile)
+                                .orElse(Phrase.of("plan.meanwhile.startsAgain"))),
                 messages.text("plan.why.wasRunning"),
-                Tone.OK);
+                failure.map(MaintenanceTexts::tone).orElse(Tone.OK));
     }
 
     private static Tone tone(InstanceForecast one) {
@@ -174,7 +187,11 @@ final class MaintenanceTexts {
                 || one.destination() instanceof Destination.ScriptletFails) {
             return Tone.DANGER;
         }
-        return switch (one.meanwhile()) {
+        return tone(one.meanwhile());
+    }
+
+    private static Tone tone(UserImpact meanwhile) {
+        return switch (meanwhile) {
             case STAYS_UP, RESTARTS, WAS_STOPPED -> Tone.OK;
             case STOPPED_UNTIL_RESTORE, STARTS_THERE, LEFT_RUNNING, NOT_PREDICTABLE -> Tone.CAUTION;
             case STOPPED_BY_FAILURE, DELETED -> Tone.DANGER;

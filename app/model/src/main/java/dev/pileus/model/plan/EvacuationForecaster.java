@@ -24,10 +24,15 @@ record EvacuationForecaster(
         ServerRules rules,
         ScriptletSetup scriptlet) {
     EvacuationPlan plan() {
+        var starts = new EvacuationStarts(image, member, rules);
         var forecasts =
-                scriptlet.isSet() ? ScriptedEvacuations.of(this, this::forecasts) : forecasts();
+                starts.correct(
+                        scriptlet.isSet()
+                                ? ScriptedEvacuations.of(this, this::forecasts)
+                                : forecasts());
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
-        var cautions = EvacuationCautions.of(this, forecasts, quorum);
+        var cautions = new ArrayList<>(starts.cautions());
+        cautions.addAll(EvacuationCautions.of(this, forecasts, quorum));
         return new EvacuationPlan(
                 member,
                 mode,

@@ -75,7 +75,7 @@ final class EvacuationSimulation {
                     instance,
                     decision,
                     new Destination.NotReached(),
-                    afterFailure(instance, decision));
+                    afterFailure(instance, decision.action(), goesOn));
         }
         if (RefusedActions.isCertain(instance, decision.action())) {
             failed = !rules.migratesAfterFailure();
@@ -174,14 +174,14 @@ final class EvacuationSimulation {
 
     /// Returns the impact on an instance that is processed after the evacuation has failed. A
     /// server that continues still stops the remaining instances, but migrates none.
-    private UserImpact afterFailure(Instance instance, ActionRule.Decision decision) {
+    static UserImpact afterFailure(Instance instance, EvacuationAction action, boolean goesOn) {
         if (!instance.isUp()) {
             return UserImpact.WAS_STOPPED;
         }
         boolean stops =
                 goesOn
-                        && decision.action() != EvacuationAction.LIVE_MIGRATE
-                        && decision.action() != EvacuationAction.REFRESH_MIGRATE;
+                        && action != EvacuationAction.LIVE_MIGRATE
+                        && action != EvacuationAction.REFRESH_MIGRATE;
         return stops ? UserImpact.STOPPED_BY_FAILURE : UserImpact.LEFT_RUNNING;
     }
 

@@ -51,6 +51,13 @@ public record InstanceForecast(
                 project, instance, running, action, why, destination, meanwhile, scriptlet);
     }
 
+    InstanceForecast with(UserImpact impact) {
+        return impact == meanwhile
+                ? this
+                : new InstanceForecast(
+                        project, instance, running, action, why, destination, impact, scriptlet);
+    }
+
     InstanceForecast judged(Optional<ScriptletVerdict> verdict) {
         return new InstanceForecast(
                 project, instance, running, action, why, destination, meanwhile, verdict);

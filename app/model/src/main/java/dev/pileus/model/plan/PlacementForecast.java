@@ -9,6 +9,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.plan.Destination.Misfit;
 import dev.pileus.model.plan.Destination.Obstruction;
+import dev.pileus.model.plan.internal.ProcessorArchitectures;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.ArrayDeque;
@@ -285,30 +286,9 @@ final class PlacementForecast {
             if (member.scheduler().equals("group") && !(placedByItsGroup && reachesGroupOnly)) {
                 return Optional.of(Obstruction.GROUP_ONLY);
             }
-            return Architectures.runs(member.architecture(), instance.architecture())
+            return ProcessorArchitectures.runs(member.architecture(), instance.architecture())
                     ? Optional.empty()
                     : Optional.of(Obstruction.ARCHITECTURE);
-        }
-
-        /// The additional architectures that servers consider a member's processor able to run.
-        static final class Architectures {
-            private static final Map<String, List<String>> ALSO_RUNS =
-                    Map.of(
-                            "x86_64", List.of("i686"),
-                            "armv7l", List.of("armv6l"),
-                            "armv8l", List.of("armv6l", "armv7l"),
-                            "aarch64", List.of("armv6l", "armv7l", "armv8l"),
-                            "ppc64", List.of("ppc"),
-                            "mips64", List.of("mips"));
-
-            private Architectures() {}
-
-            static boolean runs(String member, String instance) {
-                return member.isEmpty()
-                        || instance.isEmpty()
-                        || member.equals(instance)
-                        || ALSO_RUNS.getOrDefault(member, List.of()).contains(instance);
-            }
         }
     }
 }

@@ -6,6 +6,9 @@ import dev.pileus.model.plan.LeftoverInstances.AutoStart;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
+import dev.pileus.model.plan.internal.start.ArrivalMode;
+import dev.pileus.model.plan.internal.start.StartForecast;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -22,14 +25,23 @@ record RestoreForecaster(
     RestorePlan plan() {
         var away = Origins.away(image, member);
         boolean skips = mode == RestoreMode.SKIP;
+        var starts = new StartForecast(image);
+        var starting = skips ? List.<Instance>of() : starting();
+        starting.forEach(one -> starts.add(one, List.of(member), ArrivalMode.STARTED));
         var returning =
-                skips ? List.<ReturnForecast>of() : away.stream().map(this::returning).toList();
-        var cautions = cautions(away);
+                skips
+                        ? List.<ReturnForecast>of()
+                        : away.stream().map(one -> returning(one, starts)).toList();
+        var cautions =
+                Stream.concat(
+                                starts.risks().stream().map(StartRisk::caution),
+                                cautions(away).stream())
+                        .toList();
         return new RestorePlan(
                 member,
                 mode,
                 returning,
-                skips ? List.of() : starting(),
+                starting.stream().map(InstanceKey::of).toList(),
                 counts(returning),
                 cautions,
                 List.of(step()),
@@ -42,18 +54,20 @@ record RestoreForecaster(
 
     /// Predicts an instance's return from its own evacuation action, since servers do not remember
     /// the mode of the evacuation.
-    private ReturnForecast returning(Instance instance) {
+    private ReturnForecast returning(Instance instance, StartForecast starts) {
         boolean up = instance.isUp();
         var rule = new ActionRule(image);
         var action = rule.decide(instance, EvacuationMode.AUTOMATIC).action();
         var running =
                 action == EvacuationAction.LIVE_MIGRATE ? UserImpact.STAYS_UP : UserImpact.RESTARTS;
+        var planned = up ? running : stopped(instance);
+        var prospect = starts.add(instance, List.of(member), ArrivalMode.of(planned));
         return new ReturnForecast(
                 instance.project(),
                 instance.name(),
                 up,
                 instance.location(),
-                up ? running : stopped(instance));
+                starts.impact(instance, prospect, planned));
     }
 
     private UserImpact stopped(Instance instance) {
@@ -62,11 +76,8 @@ record RestoreForecaster(
                 : UserImpact.WAS_STOPPED;
     }
 
-    private List<InstanceKey> starting() {
-        return inServerOrder(image.instancesOn(member).stream().filter(AutoStart::isStoppedForNow))
-                .stream()
-                .map(InstanceKey::of)
-                .toList();
+    private List<Instance> starting() {
+        return inServerOrder(image.instancesOn(member).stream().filter(AutoStart::isStoppedForNow));
     }
 
     private List<MemberCount> counts(List<ReturnForecast> returning) {

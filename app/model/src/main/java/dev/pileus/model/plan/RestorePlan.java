@@ -52,7 +52,7 @@ public record RestorePlan(
     ///
     /// @param from the instance's current member
     /// @param meanwhile [UserImpact#RESTARTS], [UserImpact#STAYS_UP], [UserImpact#STARTS_THERE] or
-    ///   [UserImpact#WAS_STOPPED]
+    ///   [UserImpact#WAS_STOPPED], unless its copy or its start may fail
     public record ReturnForecast(
             String project, String instance, boolean running, String from, UserImpact meanwhile) {
         public InstanceKey key() {

@@ -95,6 +95,11 @@ record ServerRules(
         return noTarget == NoTargetRule.STOPS_IN_PLACE && worksInParallel;
     }
 
+    /// Returns whether the remaining instances still migrate after a failed copy or start.
+    boolean migratesAfterFailedStart() {
+        return noTarget == NoTargetRule.STOPS_IN_PLACE;
+    }
+
     /// Returns how many instances a member with this many hardware threads handles at once.
     int atOnce(int processors) {
         return worksInParallel ? Math.max(1, processors / 16) : 1;

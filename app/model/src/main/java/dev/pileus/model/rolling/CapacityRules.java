@@ -8,6 +8,8 @@ import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.start.JointEvacuation;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
@@ -17,7 +19,6 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -56,17 +57,19 @@ final class CapacityRules {
 
     void evacuation(List<String> leaving, List<String> turn) {
         var problems = new ArrayList<Phrase>();
+        boolean atRisk = false;
         for (var member : leaving) {
             var plan = evacuationPlan(image, member, gates.request());
             problems.addAll(problems(plan));
             warnings(plan, turn).forEach(this::warn);
+            atRisk |= !StartRisk.in(plan.plan()).isEmpty();
         }
         problems.forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
-        var memory = memory(image, gates.request(), leaving);
-        memory.ifPresent(this::warn);
+        var joint = jointWarnings(image, gates.request(), leaving);
+        joint.forEach(this::warn);
         if (problems.isEmpty()) {
             var key =
-                    memory.isEmpty() && migrates(gates.request())
+                    joint.isEmpty() && !atRisk && migrates(gates.request())
                             ? "rollingrun.gate.fits"
                             : "rollingrun.gate.evacuable";
             gates.add(Gate.passed(Gate.Kind.CAPACITY, Phrase.of(key, Names.of(leaving))));
@@ -95,6 +98,9 @@ final class CapacityRules {
     static List<Phrase> problems(MaintenancePlan plan) {
         var problems = new ArrayList<Phrase>();
         plan.obstacles().forEach(obstacle -> problems.add(obstacle.sentences()));
+        StartRisk.in(plan.plan()).stream()
+                .filter(StartRisk::isCertain)
+                .forEach(risk -> problems.add(risk.remark().sentences()));
         if (plan.plan() instanceof EvacuationPlan evacuation) {
             var stuck =
                     evacuation.instances().stream()
@@ -122,7 +128,12 @@ final class CapacityRules {
                     caution instanceof Caution.OthersInMaintenance
                             || (caution instanceof Caution.OriginElsewhere(_, var origin)
                                     && turn.contains(origin));
-            if (!own) {
+            var risk = StartRisk.of(caution);
+            if (risk.isPresent()) {
+                risk.filter(one -> !one.isCertain())
+                        .map(CapacityRules::warning)
+                        .ifPresent(warnings::add);
+            } else if (!own) {
                 boolean passing =
                         caution instanceof Caution.Uncertain
                                 || caution instanceof Caution.StaleImage;
@@ -133,6 +144,17 @@ final class CapacityRules {
             }
         }
         return warnings;
+    }
+
+    /// Returns a warning that is accepted by cause and instance, since targets change during a run.
+    private static Warning warning(StartRisk risk) {
+        var cause = risk.cause();
+        return new Warning(
+                risk.remark(),
+                risk.instances().stream()
+                        .map(one -> String.join(" ", cause.textKey(), cause.subject(), one.title()))
+                        .collect(Collectors.toSet()),
+                cause.likelihood() == StartRisk.Likelihood.UNREAD);
     }
 
     private static Set<String> keys(Caution caution) {
@@ -157,46 +179,35 @@ final class CapacityRules {
                         .collect(Collectors.toSet());
     }
 
-    /// Returns a memory warning unless the instances of the leaving members are known to fit on the
-    /// members that would receive them; empty also if nothing migrates.
-    static Optional<Warning> memory(
+    /// Returns the warnings about a turn as a whole: that the other members lack the memory in any
+    /// placement, and the risks of members that leave together.
+    static List<Warning> jointWarnings(
             ClusterImage image, RollingRequest request, List<String> leaving) {
         if (!migrates(request) || image.members().size() == 1) {
-            return Optional.empty();
+            return List.of();
         }
+        var warnings = new ArrayList<Warning>();
         var room = Headroom.of(image, leaving);
         if (!room.fits()) {
-            return memoryWarning(leaving, room.getClass(), room.detail());
+            warnings.add(memoryWarning(leaving, room));
         }
-        var targets = new TargetMemory(image, request.mode(), leaving);
-        var overfull = targets.overfull();
-        if (!overfull.isEmpty()) {
-            return memoryWarning(
-                    leaving,
-                    Headroom.Lacks.class,
-                    Phrase.of("plan.memory.overfull", Names.of(overfull)));
+        if (leaving.size() > 1) {
+            JointEvacuation.risks(image, request.mode(), leaving)
+                    .forEach(risk -> warnings.add(warning(risk)));
         }
-        var unreported = targets.unreported();
-        return unreported.isEmpty()
-                ? Optional.empty()
-                : memoryWarning(
-                        leaving,
-                        Headroom.Unknown.class,
-                        Phrase.of("health.room.untold", Names.of(unreported)));
+        return warnings;
     }
 
-    private static Optional<Warning> memoryWarning(
-            List<String> leaving, Class<? extends Headroom> kind, Phrase detail) {
-        return Optional.of(
-                new Warning(
-                        new Remark(
-                                Tone.CAUTION,
-                                Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
-                                detail),
-                        leaving.stream()
-                                .map(name -> "memory " + kind.getSimpleName() + " " + name)
-                                .collect(Collectors.toSet()),
-                        kind == Headroom.Unknown.class));
+    private static Warning memoryWarning(List<String> leaving, Headroom room) {
+        return new Warning(
+                new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
+                        room.detail()),
+                leaving.stream()
+                        .map(name -> "memory " + room.getClass().getSimpleName() + " " + name)
+                        .collect(Collectors.toSet()),
+                room instanceof Headroom.Unknown);
     }
 
     static boolean migrates(RollingRequest request) {

@@ -240,7 +240,7 @@ final class RollingPlanner {
             CapacityRules.warnings(plan, turn).forEach(this::warn);
             plan.acknowledgement().ifPresent(statements::add);
         }
-        CapacityRules.memory(image, request, leaving).ifPresent(this::warn);
+        CapacityRules.jointWarnings(image, request, leaving).forEach(this::warn);
     }
 
     private void warn(CapacityRules.Warning warning) {

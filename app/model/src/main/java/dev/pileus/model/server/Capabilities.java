@@ -86,6 +86,21 @@ public final class Capabilities {
         return storesBackups() && !isOurEngine();
     }
 
+    /// Returns whether the server starts an instance again on its source after a failed copy.
+    public boolean resumesAfterFailedMove() {
+        return isOurEngine();
+    }
+
+    /// Returns whether a missing local volume fails the move, instead of the start after it.
+    public boolean checksVolumesBeforeMove() {
+        return isOurEngine();
+    }
+
+    /// Returns whether a start fails if `image.requirements.nesting` is not met.
+    public boolean enforcesImageNesting() {
+        return server.has("image_restriction_nesting");
+    }
+
     /// Returns whether the server can move instances off a member that stays offline.
     public boolean healsMembers() {
         return server.has("cluster_healing");

@@ -12,6 +12,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealPileus;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -34,32 +35,64 @@ class ForecastIT {
     @Test
     @RealIncus
     void onIncus() {
-        compare(IncusCluster::start);
+        compare(IncusCluster::start, true);
+    }
+
+    @Test
+    @RealIncus
+    void foreseesEachStartFault() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3));
+                var faults = new StartFaults(cluster)) {
+            var tally = new AlarmTally();
+            try (var trial = new ForecastTrial(cluster, tally)) {
+                var operator = new FaultOperator(faults, trial, new SplittableRandom(SEED));
+                for (var fault : StartFaults.Fault.values()) {
+                    var action =
+                            fault == StartFaults.Fault.STORED_BACKUP
+                                    ? FaultOperator.Action.RESTORE
+                                    : FaultOperator.Action.EVACUATE;
+                    LOG.info("{} {}", operator.step(fault, action, true), tally);
+                }
+                assertThat(trial.takeMismatches()).isEmpty();
+                assertThat(tally.toString())
+                        .contains("fault/may fail/failed=1, fault/will fail/failed=6");
+            }
+        }
     }
 
     @Test
     @RealIncus6
     void onIncus6() {
-        compare(Incus6Cluster::start);
+        compare(Incus6Cluster::start, false);
     }
 
     @Test
     @RealPileus
     @RealContainers
     void onPileus() {
-        compare(PileusCluster::start);
+        compare(PileusCluster::start, false);
     }
 
-    private static void compare(Function<ClusterOptions, RealCluster> start) {
+    private static void compare(Function<ClusterOptions, RealCluster> start, boolean withFaults) {
+        var tally = new AlarmTally();
         var mismatches = new ArrayList<String>();
         for (int done = 0; done < STEPS; done += STEPS_PER_CLUSTER) {
             long seed = SEED + done / STEPS_PER_CLUSTER;
             var random = new SplittableRandom(seed);
             try (var cluster = start.apply(RandomOperator.options(random));
-                    var trial = new ForecastTrial(cluster)) {
+                    var faults = new StartFaults(cluster);
+                    var trial = new ForecastTrial(cluster, tally)) {
+                var faulting =
+                        withFaults
+                                ? Optional.of(new FaultOperator(faults, trial, random))
+                                : Optional.<FaultOperator>empty();
                 var operator = new RandomOperator(cluster, trial, random);
                 for (int step = done; step < Math.min(STEPS, done + STEPS_PER_CLUSTER); step++) {
-                    var what = "seed %d, step %d: %s".formatted(seed, step + 1, operator.step());
+                    var taken =
+                            faulting.filter(_ -> random.nextInt(3) == 0)
+                                    .flatMap(FaultOperator::step)
+                                    .orElseGet(operator::step);
+                    var what = "seed %d, step %d: %s".formatted(seed, step + 1, taken);
                     var found = trial.takeMismatches();
                     LOG.info(
                             "{} {} {}",
@@ -69,6 +102,7 @@ class ForecastIT {
                     found.forEach(mismatch -> mismatches.add(what + ": " + mismatch));
                 }
             }
+            LOG.info("Plans so far: {}", tally);
         }
         assertThat(mismatches).as("mismatches in %d steps", STEPS).isEmpty();
     }

@@ -9,26 +9,38 @@ import dev.pileus.api.Operation;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.InstanceForecast;
+import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LiveCluster;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Peers;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.RealCluster;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -54,7 +67,11 @@ final class ForecastTrial implements AutoCloseable {
     private final Set<String> down = new HashSet<>();
     private final List<String> mismatches = new ArrayList<>();
 
-    ForecastTrial(RealCluster cluster) {
+    private final AlarmTally tally;
+    private boolean faulty;
+
+    ForecastTrial(RealCluster cluster, AlarmTally tally) {
+        this.tally = tally;
         this.cluster = cluster;
         server = Peers.overHttps(cluster, "m1");
         live = Witness.watch(server);
@@ -106,6 +123,76 @@ final class ForecastTrial implements AutoCloseable {
                 .toList();
     }
 
+    /// Takes a step in which an alarm about a start is justified.
+    boolean underFault(BooleanSupplier step) {
+        faulty = true;
+        try {
+            return step.getAsBoolean();
+        } finally {
+            faulty = false;
+        }
+    }
+
+    /// Returns the live image or, while faults come and go faster than it polls, a fresh one as the
+    /// command line reads it.
+    private ClusterImage planningImage() {
+        if (image().instance(new InstanceKey("default", StartFaults.PROBE)).isEmpty()) {
+            return image();
+        }
+        try {
+            return FreshImage.read(
+                    server,
+                    EnumSet.allOf(UnreadPart.Part.class),
+                    Duration.ofSeconds(15),
+                    InstantSource.system());
+        } catch (InterruptedException cancelled) {
+            throw new IllegalStateException(cancelled);
+        }
+    }
+
+    private void compareEnding(Plan plan, PlanResult result) {
+        var risks = StartRisk.in(plan);
+        expect(
+                tally.count(
+                        faulty, risks.stream().map(StartRisk::remark).toList(), result.isDone()),
+                risks + ", but it ended as " + result.ending());
+        if (!result.isDone() && faulty) {
+            // After a failed start, Incus reports the container as running for a moment.
+            settledImage();
+        }
+    }
+
+    /// Returns false if the console does not allow it.
+    boolean move(InstanceKey instance, String target) {
+        var image = planningImage();
+        var plan =
+                InstanceMove.of(
+                        image,
+                        List.of(instance),
+                        target,
+                        new StockCommands(image.server().product(), ""));
+        if (!plan.obstacles().isEmpty()) {
+            return false;
+        }
+        var failure = "";
+        try {
+            new PlanRunner(server, () -> ConnectionMark.NONE).runOrThrow(plan, Consent.to(plan));
+        } catch (RuntimeException failed) {
+            failure = failed.toString();
+        }
+        var found = settledImage().instance(instance).filter(Instance::isUp);
+        var alarms =
+                plan.cautions().stream()
+                        .filter(one ->
+                                one.headline() instanceof Phrase.Keyed(var key, _)
+                                        && key.startsWith("plan.start."))
+                        .toList();
+        expect(
+                tally.count(faulty, alarms, isOn(found, List.of(target))),
+                alarms + ", but it runs on " + found.map(Instance::location) + " " + failure);
+        return true;
+    }
+
     List<String> takeMismatches() {
         var found = List.copyOf(mismatches);
         mismatches.clear();
@@ -114,7 +201,7 @@ final class ForecastTrial implements AutoCloseable {
 
     /// Returns false if the console does not allow it.
     boolean evacuate(String member) {
-        var plan = EvacuationPlan.of(image(), member, EvacuationMode.AUTOMATIC);
+        var plan = EvacuationPlan.of(planningImage(), member, EvacuationMode.AUTOMATIC);
         if (!plan.canRun()) {
             return false;
         }
@@ -124,7 +211,11 @@ final class ForecastTrial implements AutoCloseable {
                         .anyMatch(one ->
                                 one instanceof Caution.NoTarget(_, var rule, _)
                                         && rule.name().equals("FAILS"));
-        expect(result.isDone() != fails, "the evacuation ended as " + result.ending());
+        if (fails) {
+            expect(!result.isDone(), "the evacuation succeeded without a target");
+        } else {
+            compareEnding(plan, result);
+        }
         var now = instances();
         plan.instances()
                 .forEach(one -> compare(member, one, Optional.ofNullable(now.get(one.key()))));
@@ -132,6 +223,9 @@ final class ForecastTrial implements AutoCloseable {
     }
 
     private void compare(String member, InstanceForecast forecast, Optional<Instance> found) {
+        if (faulty && forecast.meanwhile() == UserImpact.NOT_PREDICTABLE) {
+            return;
+        }
         boolean placed =
                 switch (forecast.destination()) {
                     case Destination.Deleted() -> found.isEmpty();
@@ -155,20 +249,25 @@ final class ForecastTrial implements AutoCloseable {
 
     /// Returns false if the console does not allow it, or says that it will fail.
     boolean restore(String member) {
-        var plan = RestorePlan.of(image(), member, RestoreMode.EVERYTHING);
+        var plan = RestorePlan.of(planningImage(), member, RestoreMode.EVERYTHING);
         if (!plan.canRun()
                 || plan.cautions().stream().anyMatch(Caution.HolderOffline.class::isInstance)) {
             return false;
         }
         var result = new MaintenanceRun(server).carryOut(plan);
-        expect(result.isDone(), "the restore ended as " + result.ending());
+        compareEnding(plan, result);
         var now = instances();
         for (var one : plan.returning()) {
             var found = Optional.ofNullable(now.get(one.key()));
+            boolean up = found.filter(Instance::isUp).isPresent();
             expect(
-                    isOn(found, List.of(member))
-                            && found.orElseThrow().isUp()
-                                    == (one.meanwhile() != UserImpact.WAS_STOPPED),
+                    switch (one.meanwhile()) {
+                        case NOT_PREDICTABLE -> faulty;
+                        case STOPPED_BY_FAILURE -> !up;
+                        default ->
+                                isOn(found, List.of(member))
+                                        && up == (one.meanwhile() != UserImpact.WAS_STOPPED);
+                    },
                     one + ", but " + found.map(it -> it.status() + " on " + it.location()));
         }
         plan.starting()

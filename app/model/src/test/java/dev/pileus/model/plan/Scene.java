@@ -6,6 +6,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.MemberState;
 import dev.pileus.api.Network;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 
 /// A cluster as a test wants it, member by member and instance by instance.
@@ -38,6 +40,7 @@ public final class Scene {
     private final Map<String, Map<String, Object>> members = new LinkedHashMap<>();
     private final List<Instance> instances = new ArrayList<>();
     private final List<Image> images = new ArrayList<>();
+    private final Map<String, MemberImage.MemberLoad> loads = new HashMap<>();
     private final List<StoragePool> pools = new ArrayList<>();
     private final Map<String, List<String>> holders = new HashMap<>();
     private final List<Operation> operations = new ArrayList<>();
@@ -224,6 +227,27 @@ public final class Scene {
         return this;
     }
 
+    /// Adds a pool with the URLs of its volumes.
+    public Scene poolWith(String name, String driver, String... usedBy) {
+        pools.add(
+                new StoragePool(Map.of(), "", name, driver, List.of(usedBy), "Created", List.of()));
+        return this;
+    }
+
+    /// Gives a member four threads, 128 GiB of memory and a pool `local` of 1,000 GiB.
+    public Scene uses(String member, long memoryGib, long poolGib) {
+        loads.put(
+                member,
+                new MemberImage.MemberLoad(
+                        OptionalDouble.of(1),
+                        4,
+                        memoryGib << 30,
+                        128L << 30,
+                        Optional.empty(),
+                        Map.of("local", new MemberState.Usage(poolGib << 30, 1000L << 30))));
+        return this;
+    }
+
     public Scene reach(Reachability evidence, String... names) {
         List.of(names).forEach(name -> reachability.put(name, evidence));
         return this;
@@ -294,7 +318,7 @@ public final class Scene {
         var listed = new MemberImage(member, Optional.empty(), List.of(), Optional.empty());
         return new MemberImage(
                 member,
-                Optional.empty(),
+                Optional.ofNullable(loads.get(listed.name())),
                 List.of(),
                 Optional.empty(),
                 reachability.getOrDefault(listed.name(), listed.reachability()),

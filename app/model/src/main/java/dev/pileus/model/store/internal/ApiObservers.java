@@ -4,7 +4,11 @@ import java.util.List;
 
 /// The registry of all [ApiObserver]s.
 public final class ApiObservers {
-    public static final List<ApiObserver> ALL = List.of();
+    public static final List<ApiObserver> ALL =
+            List.of(
+                    new AvailabilityObserver(),
+                    new UsageObserver(),
+                    new EvacuatedBackups.Observer());
 
     private ApiObservers() {}
 }

@@ -1,0 +1,54 @@
+package dev.pileus.model.plan.internal.start;
+
+import dev.pileus.model.plan.internal.start.StartRisk.Cause;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.internal.Availability;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds what a target lacks for a virtual machine: QEMU, or CPU threads.
+record HypervisorCheck(ClusterImage image) implements StartCheck {
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
+
+    @Override
+    public boolean coversCopy() {
+        return true;
+    }
+
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+        if (!arrival.instance().isVirtualMachine()) {
+            return Stream.empty();
+        }
+        if (Availability.lacksQemu(image, arrival.target())) {
+            var cause = Cause.certain("plan.start.qemu", "");
+            return Stream.of(arrival.moves() ? cause.duringCopy() : cause);
+        }
+        var limit = arrival.instance().setting("limits.cpu");
+        int threads = threads(arrival.target());
+        return threads > 0
+                        && threads < needed(limit)
+                        && threads < threads(arrival.instance().location())
+                ? Stream.of(Cause.possible("plan.start.cpu", limit))
+                : Stream.empty();
+    }
+
+    private int threads(String member) {
+        return image.member(member)
+                .flatMap(MemberImage::load)
+                .map(MemberImage.MemberLoad::processors)
+                .orElse(0);
+    }
+
+    /// Returns the threads that a host needs for a count such as `4`, or a set such as `0-3,8`.
+    private static int needed(String limit) {
+        int highest =
+                NUMBER.matcher(limit)
+                        .results()
+                        .mapToInt(one -> Integer.parseInt(one.group()))
+                        .max()
+                        .orElse(0);
+        return NUMBER.matcher(limit).matches() || limit.contains("=") ? highest : highest + 1;
+    }
+}

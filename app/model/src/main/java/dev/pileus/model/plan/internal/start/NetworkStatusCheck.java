@@ -1,0 +1,55 @@
+package dev.pileus.model.plan.internal.start;
+
+import dev.pileus.api.Project;
+import dev.pileus.model.plan.internal.start.StartRisk.Cause;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.internal.Availability;
+import java.util.stream.Stream;
+
+/// Finds the networks of an instance that are down on its target, and the host interfaces that are
+/// missing there.
+record NetworkStatusCheck(ClusterImage image) implements StartCheck {
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+        var project = image.definitions().home(arrival.instance().project(), "features.networks");
+        return arrival.devices("nic")
+                .flatMap(nic ->
+                        nic.get("network").isEmpty()
+                                ? parent(arrival, nic.get("parent"))
+                                : network(arrival.target(), project, nic.get("network")));
+    }
+
+    private Stream<Cause> network(String target, String project, String name) {
+        return switch (Availability.ofNetwork(image, target, project, name)) {
+            case AVAILABLE -> Stream.empty();
+            case MISSING -> Stream.of(Cause.certain("plan.start.networkParent", name));
+            case UNKNOWN -> Stream.of(Cause.unread("plan.start.statusUnread", name));
+            case UNAVAILABLE -> {
+                // A restore first tries again to start the member's networks.
+                boolean retried =
+                        image.member(target)
+                                .filter(one -> one.condition().inMaintenance())
+                                .isPresent();
+                var cause = Cause.certain("plan.start.network", name);
+                yield Stream.of(retried ? cause.doubted() : cause);
+            }
+        };
+    }
+
+    private Stream<Cause> parent(Arrival arrival, String name) {
+        if (name.isEmpty()) {
+            return Stream.empty();
+        }
+        if (image.definitions().network(Project.DEFAULT, name).isPresent()) {
+            return network(arrival.target(), Project.DEFAULT, name);
+        }
+        return switch (Availability.ofInterface(image, arrival.target(), name)) {
+            case AVAILABLE -> Stream.empty();
+            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.interface", name));
+            case UNKNOWN ->
+                    arrival.isHome()
+                            ? Stream.empty()
+                            : Stream.of(Cause.possible(HostDeviceCheck.UNSEEN, name));
+        };
+    }
+}

@@ -1,0 +1,18 @@
+package dev.pileus.model.plan.internal.start;
+
+import dev.pileus.model.plan.internal.start.StartRisk.Cause;
+import java.util.stream.Stream;
+
+/// One reason for which a member may refuse an instance. [StartForecast] lists all checks.
+interface StartCheck {
+    /// Returns what stands against the arrival.
+    Stream<Cause> check(Arrival arrival);
+
+    /// Counts an arrival towards later checks, once its own have run.
+    default void reserve(Arrival arrival) {}
+
+    /// Returns whether the check applies to an instance that stays stopped.
+    default boolean coversCopy() {
+        return false;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.pileus.model.store.internal;
+
+import dev.pileus.model.store.ClusterImage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Whether single members can use pools, networks, host interfaces and QEMU. The cluster-wide lists
+/// show a pool or network as `Created` even where it is unavailable.
+public record Availability(Map<Item, State> states) {
+    public static final String POOL_WARNING = "Storage pool unavailable";
+    public static final String NETWORK_WARNING = "Network unavailable";
+
+    public Availability {
+        states = Map.copyOf(states);
+    }
+
+    public enum Kind {
+        POOL,
+        NETWORK,
+        INTERFACE,
+        QEMU
+    }
+
+    public enum State {
+        AVAILABLE,
+        /// The member has failed to mount or start it.
+        UNAVAILABLE,
+        /// The host lacks it or, for a network, its parent interface.
+        MISSING,
+        UNKNOWN
+    }
+
+    /// Something that instances need on one member.
+    ///
+    /// @param project empty unless it is a network
+    public record Item(String member, Kind kind, String project, String name) {}
+
+    public static State ofPool(ClusterImage image, String member, String pool) {
+        return find(image, new Item(member, Kind.POOL, "", pool))
+                .orElseGet(() -> unasked(image, member, POOL_WARNING));
+    }
+
+    public static State ofNetwork(ClusterImage image, String member, String project, String name) {
+        return find(image, new Item(member, Kind.NETWORK, project, name))
+                .orElseGet(() -> unasked(image, member, NETWORK_WARNING));
+    }
+
+    public static State ofInterface(ClusterImage image, String member, String name) {
+        return find(image, new Item(member, Kind.INTERFACE, "", name)).orElse(State.UNKNOWN);
+    }
+
+    public static boolean lacksQemu(ClusterImage image, String member) {
+        return find(image, new Item(member, Kind.QEMU, "", "")).equals(Optional.of(State.MISSING));
+    }
+
+    /// Returns the members with an unresolved warning of a type.
+    static Stream<String> warned(ClusterImage image, String type) {
+        return image.warnings().stream()
+                .filter(one -> one.type().equals(type) && !one.status().equals("resolved"))
+                .map(one -> one.location())
+                .distinct();
+    }
+
+    /// Judges by the warning that a member renews every minute while something is unavailable.
+    private static State unasked(ClusterImage image, String member, String warning) {
+        return warned(image, warning).anyMatch(member::equals) ? State.UNKNOWN : State.AVAILABLE;
+    }
+
+    private static Optional<State> find(ClusterImage image, Item item) {
+        return Observations.of(image).get(Availability.class).map(all -> all.states.get(item));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.pileus.model.rolling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RollingStartsTest {
+    private final Scene scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3");
+
+    @Test
+    void aStartThatWillFailIsAnObstacle() {
+        scene.pool("p", "dir")
+                .add(
+                        Guest.running("db")
+                                .with("cluster.evacuate", "migrate")
+                                .device("data", "type=disk", "pool=p", "source=v", "path=/v"));
+
+        assertThat(FakeConsole.texts(plan().obstacles()))
+                .contains("db will not start on m2", "p/v");
+    }
+
+    @Test
+    void aFullTargetIsACautionAlthoughAnotherMemberHasRoom() {
+        scene.add(Guest.running("db").vm().with("limits.memory", "32GiB"))
+                .uses("m1", 40, 0)
+                .uses("m2", 126, 0)
+                .uses("m3", 1, 0);
+
+        assertThat(plan().obstacles()).isEmpty();
+        assertThat(FakeConsole.texts(plan().cautions()))
+                .contains("db may not run on m2", "free memory");
+    }
+
+    private RollingPlan plan() {
+        return RollingPlan.of(
+                FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")), scene.image());
+    }
+}
