@@ -30,6 +30,12 @@ public final class InstancePrediction {
         return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
     }
 
+    /// Returns whether an evacuation in this mode moves the instance without stopping it.
+    public boolean migratesLive(Instance instance, EvacuationMode mode) {
+        return evacuation.decide(instance, mode).action()
+                == ActionRule.EvacuationAction.LIVE_MIGRATE;
+    }
+
     /// Returns whether an instance can be moved off its unreachable member: its root disk is on
     /// shared storage, so that only its database record has to change.
     public boolean canBeRescued(Instance instance) {

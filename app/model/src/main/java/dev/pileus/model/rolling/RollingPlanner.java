@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -35,6 +36,7 @@ final class RollingPlanner {
     private final Set<Remark> cautions = new LinkedHashSet<>();
     private final List<Phrase> statements = new ArrayList<>();
     private final Set<String> accepted = new HashSet<>();
+    private final RunRestarts restarts = new RunRestarts();
     private int forecasts;
 
     RollingPlanner(RollingRequest request, RunSurvey survey) {
@@ -65,6 +67,7 @@ final class RollingPlanner {
                         : order.all(request.members());
         acceptExistingProblems();
         turns.forEach(turn -> forecast(turn.members()));
+        cautions.addAll(restarts.remarks());
         var texts = new PlanNotes(request, image, order.socketMember());
         cautions.addAll(texts.cautions(turns));
         if (request.job().updates()) {
@@ -239,6 +242,9 @@ final class RollingPlanner {
             obstacles.addAll(CapacityRules.problems(plan));
             CapacityRules.warnings(plan, turn).forEach(this::warn);
             plan.acknowledgement().ifPresent(statements::add);
+            if (plan.plan() instanceof EvacuationPlan evacuation) {
+                restarts.add(image, evacuation);
+            }
         }
         CapacityRules.jointWarnings(image, request, leaving).forEach(this::warn);
     }

@@ -35,6 +35,22 @@ class RollingStartsTest {
                 .contains("db may not run on m2", "free memory");
     }
 
+    @Test
+    void namesTheInstancesThatRestart() {
+        scene.running("m1", "web1", "web2")
+                .stopped("m1", "idle")
+                .running("m2", "other")
+                .add(Guest.running("live").vm().with("migration.stateful", "true"))
+                .add(Guest.running("db").with("cluster.evacuate", "stop"))
+                .add(Guest.running("visitor").with("volatile.evacuate.origin", "m3"));
+
+        assertThat(FakeConsole.texts(plan().cautions()))
+                .contains(
+                        "2 instances restart twice",
+                        ": web1, web2.",
+                        "1 instance restarts at least once: visitor.");
+    }
+
     private RollingPlan plan() {
         return RollingPlan.of(
                 FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")), scene.image());

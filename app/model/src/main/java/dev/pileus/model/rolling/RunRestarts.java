@@ -1,0 +1,66 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Collects the instances that a run restarts, on their way to another member and on their
+/// way back.
+final class RunRestarts {
+    private static final int NAMED = 20;
+
+    private final Set<String> twice = new TreeSet<>();
+    private final Set<String> once = new TreeSet<>();
+
+    void add(ClusterImage image, EvacuationPlan plan) {
+        var prediction = new InstancePrediction(image);
+        for (var one : plan.instances()) {
+            var instance = image.instance(one.key()).orElseThrow();
+            boolean moves =
+                    one.running()
+                            && one.action().moves()
+                            && Set.of(
+                                            UserImpact.RESTARTS,
+                                            UserImpact.STAYS_UP,
+                                            UserImpact.NOT_PREDICTABLE)
+                                    .contains(one.meanwhile());
+            var origin = instance.volatileKey(Instance.EVACUATE_ORIGIN);
+            boolean out = !prediction.migratesLive(instance, plan.mode());
+            // A restore ignores the evacuation's mode, and the instances of other members.
+            boolean back =
+                    (origin.isEmpty() || origin.equals(plan.member()))
+                            && !prediction.migratesLive(instance, EvacuationMode.AUTOMATIC);
+            if (moves && (out || back)) {
+                (out && back ? twice : once).add(one.key().title());
+            }
+        }
+    }
+
+    List<Remark> remarks() {
+        return Stream.concat(
+                        remark("plan.restarts.twice", twice), remark("plan.restarts.once", once))
+                .toList();
+    }
+
+    private static Stream<Remark> remark(String key, Set<String> names) {
+        return names.isEmpty()
+                ? Stream.empty()
+                : Stream.of(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of(
+                                        key,
+                                        names.size(),
+                                        Phrase.firstOf(List.copyOf(names), NAMED, ", "))));
+    }
+}
