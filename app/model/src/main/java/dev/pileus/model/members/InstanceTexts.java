@@ -7,6 +7,7 @@ import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.internal.PlacementGroups;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
@@ -104,6 +105,9 @@ public final class InstanceTexts {
     }
 
     private static Phrase misfit(Destination.Misfit misfit) {
+        if (misfit.detail().startsWith(PlacementGroups.KEY + "=")) {
+            return Phrase.of("plan.misfit.placementGroup", misfit.member(), misfit.detail());
+        }
         return Phrase.of(
                 "plan.misfit." + word(misfit.obstruction()), misfit.member(), misfit.detail());
     }

@@ -87,7 +87,7 @@ public sealed interface Destination {
         /// groups.
         GROUP_ONLY,
         /// The member is not in the cluster group that the instance targets, or in none that its
-        /// project may use.
+        /// project may use, or LXD's `placement.group` excludes it.
         OUTSIDE_GROUP,
         ARCHITECTURE
     }
@@ -97,7 +97,7 @@ public sealed interface Destination {
         /// `instances.placement.scriptlet` is set, and the console's simulation of it gives no
         /// result.
         PLACEMENT_SCRIPTLET,
-        /// The instance has LXD's `placement.group` key, whose placement rules are not simulated.
+        /// The instance has LXD's `placement.group` key, and its rule is not known or has a tie.
         PLACEMENT_GROUP,
         /// The instance has a disk on a pool that is not known to be either shared or local.
         POOL_KIND

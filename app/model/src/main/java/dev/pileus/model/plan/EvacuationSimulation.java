@@ -14,11 +14,12 @@ import java.util.Optional;
 /// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
 /// only.
 final class EvacuationSimulation {
-    private final ClusterImage image;
+
     private final EvacuationMode mode;
     private final ServerRules rules;
     private final ActionRule actions;
     private final PlacementForecast placement;
+    private final PlacementGroupFilter groups;
     private final boolean single;
     private final Optional<ScriptedPlacement> scripted;
     private boolean failed;
@@ -35,7 +36,7 @@ final class EvacuationSimulation {
             Optional<ScriptedPlacement> scripted) {
         this.scripted = scripted;
         this.goesOn = rules.goesOnAfterFailure();
-        this.image = image;
+        this.groups = new PlacementGroupFilter(image);
         this.mode = mode;
         this.rules = rules;
         this.actions = new ActionRule(image);
@@ -124,11 +125,7 @@ final class EvacuationSimulation {
                             new Destination.NoMemberFits(members.misfits()))
                     : scripted.get().evacuate(instance, members);
         }
-        boolean grouped = !instance.setting("placement.group").isEmpty();
-        return PlacementPrediction.unscripted(
-                grouped && image.capabilities().hasPlacementGroups()
-                        ? new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP)
-                        : placement.place(instance));
+        return PlacementPrediction.unscripted(placement.place(instance, groups));
     }
 
     private UserImpact impact(
@@ -136,6 +133,9 @@ final class EvacuationSimulation {
         return switch (destination) {
             case Destination.NoMemberFits _ -> stuck(instance, decision.action());
             case Destination.ScriptletFails _ -> refused(instance, decision.action());
+            case Destination.NotPredictable(var cause)
+                    when cause == Destination.Cause.PLACEMENT_GROUP && instance.isUp() ->
+                    UserImpact.NOT_PREDICTABLE;
             default -> moving(instance, decision.action());
         };
     }

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -160,7 +161,39 @@ final class PlacementForecast {
 
     /// Predicts an instance's target member, and counts the instance there for later predictions.
     Destination place(Instance instance) {
+        return place(eligibility(instance));
+    }
+
+    /// Predicts the target of an evacuated instance within the rule of its placement group.
+    Destination place(Instance instance, PlacementGroupFilter groups) {
+        var group = groups.group(instance);
+        if (group.isEmpty()) {
+            return place(instance);
+        }
+        if (groups.isUnpredictable(instance)) {
+            return new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP);
+        }
         var members = eligibility(instance);
+        var allowed = Set.copyOf(groups.allowed(instance, members.names()));
+        var misfits = new ArrayList<>(members.misfits());
+        members.names().stream()
+                .filter(name -> !allowed.contains(name))
+                .forEach(name ->
+                        misfits.add(
+                                new Misfit(
+                                        name, Obstruction.OUTSIDE_GROUP, group.get().setting())));
+        var destination =
+                place(
+                        new Eligibility(
+                                members.fitting().stream()
+                                        .filter(one -> allowed.contains(one.serverName()))
+                                        .toList(),
+                                misfits));
+        destination.targets().stream().limit(1).forEach(target -> groups.count(instance, target));
+        return destination;
+    }
+
+    private Destination place(Eligibility members) {
         var fitting = members.names();
         if (fitting.isEmpty()) {
             return new Destination.NoMemberFits(members.misfits());

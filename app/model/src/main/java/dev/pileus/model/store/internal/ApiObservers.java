@@ -8,7 +8,8 @@ public final class ApiObservers {
             List.of(
                     new AvailabilityObserver(),
                     new UsageObserver(),
-                    new EvacuatedBackups.Observer());
+                    new EvacuatedBackups.Observer(),
+                    new PlacementGroups.Observer());
 
     private ApiObservers() {}
 }
