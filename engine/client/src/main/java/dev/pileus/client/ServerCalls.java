@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// `/1.0`: server information and configuration.
@@ -73,6 +75,25 @@ public final class ServerCalls {
     public List<AuthIdentity> identities() {
         var request = ApiRequest.of("GET", "auth", "identities").query("recursion", "1");
         return calls.send(request).listOf(AuthIdentity.class);
+    }
+
+    /// Returns this client's entitlements on the server itself, such as `admin`; empty if its
+    /// access does not come from authorization groups. Needs LXD's `access_management`, and HTTPS.
+    public Optional<Set<String>> entitlements() {
+        var identity =
+                calls.send(ApiRequest.of("GET", "auth", "identities", "current"))
+                        .as(JsonNode.class);
+        var permissions = identity.path("effective_permissions");
+        // Early releases of 5.21 do not send the flag.
+        return identity.path("fine_grained").asBoolean(!permissions.isEmpty())
+                ? Optional.of(
+                        permissions
+                                .valueStream()
+                                .filter(one ->
+                                        one.path("entity_type").asString("").equals("server"))
+                                .map(one -> one.path("entitlement").asString(""))
+                                .collect(Collectors.toUnmodifiableSet()))
+                : Optional.empty();
     }
 
     /// Returns the server information of one member, including its local configuration.

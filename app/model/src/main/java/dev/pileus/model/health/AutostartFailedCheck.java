@@ -22,7 +22,7 @@ final class AutostartFailedCheck implements HealthCheck {
             return;
         }
         if (run.image().capabilities().warnsOfSkewAndAutostart()) {
-            if (run.hasAdministrator() && run.has(Part.WARNINGS)) {
+            if (run.hasViewer() && run.has(Part.WARNINGS)) {
                 byWarnings(run);
             }
         } else if (run.has(Part.INSTANCES)) {

@@ -11,6 +11,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,11 +115,25 @@ final class CheckRun {
         return !isRestricted() || couldNotCheck(Phrase.of("health.gap.restricted"));
     }
 
+    /// Returns whether this client sees all warnings and operations, as a viewer of LXD also does;
+    /// otherwise records that the check cannot run.
+    boolean hasViewer() {
+        return seesEverything() || couldNotCheck(Phrase.of("health.gap.restricted"));
+    }
+
+    private boolean seesEverything() {
+        return switch (IdentityView.of(image)) {
+            case EVERYTHING -> true;
+            case PARTIAL, UNREAD -> false;
+            case BY_CERTIFICATE -> !isRestricted();
+        };
+    }
+
     /// Returns the instances that can be checked. Records the check as incomplete if a restricted
     /// client may miss instances, or if an instance is listed without its settings because its
     /// member does not answer.
     List<Instance> instances() {
-        if (isRestricted()) {
+        if (!seesEverything()) {
             couldNotCheck(DoubtTexts.of(new Doubt.Restricted()));
         }
         var readable = new ArrayList<Instance>(image.instances().size());

@@ -17,7 +17,7 @@ final class ClockSkewCheck implements HealthCheck {
         }
         if (!run.image().capabilities().warnsOfSkewAndAutostart()) {
             measure(run);
-        } else if (run.hasAdministrator() && run.has(Part.WARNINGS)) {
+        } else if (run.hasViewer() && run.has(Part.WARNINGS)) {
             run.warnings("Time skew detected between leader and local")
                     .forEach(one ->
                             report(

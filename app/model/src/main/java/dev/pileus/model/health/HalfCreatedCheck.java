@@ -19,7 +19,7 @@ final class HalfCreatedCheck implements HealthCheck {
         if (!run.has()) {
             return;
         }
-        boolean seesWarnings = run.hasAdministrator() && run.has(Part.WARNINGS);
+        boolean seesWarnings = run.hasViewer() && run.has(Part.WARNINGS);
         var definitions = run.image().definitions();
         var pools = new LinkedHashMap<Entity, String>();
         if (run.has(Part.POOLS)) {

@@ -25,9 +25,7 @@ final class LeftEvacuatedCheck implements HealthCheck {
                 run.image().members().stream()
                         .filter(one -> one.condition().inMaintenance() && !OwnWork.isLeftOut(one))
                         .toList();
-        if (members.isEmpty()
-                || !run.hasAdministrator()
-                || !run.has(Part.OPERATIONS, Part.PROFILES)) {
+        if (members.isEmpty() || !run.hasViewer() || !run.has(Part.OPERATIONS, Part.PROFILES)) {
             return;
         }
         var operations =

@@ -10,6 +10,7 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.IdentityView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,8 +169,11 @@ public sealed interface Doubt {
     /// @param shown the instances that the cached state shows on those members
     static List<Doubt> aboutInstances(ClusterImage image, List<Instance> shown) {
         var doubts = new ArrayList<Doubt>();
+        var view = IdentityView.of(image);
         if (image.isRestricted()) {
             doubts.add(new Restricted());
+        } else if (view == IdentityView.Extent.UNREAD) {
+            doubts.add(new Pending(Part.CERTIFICATES));
         }
         if (!image.isRead()) {
             about(image, Part.SERVER)

@@ -10,6 +10,7 @@ import dev.pileus.api.Server;
 import dev.pileus.api.Warning;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.store.internal.Observations;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -133,13 +134,14 @@ public record ClusterImage(
 
     /// Returns whether the console may see only some projects, and may not change members. Also
     /// inferred from missing address keys: servers show them only to administrators, and a
-    /// clustered server always has one.
+    /// clustered server always has one. An LXD identity must also be allowed to view everything.
     public boolean isRestricted() {
         boolean hidesSettings =
                 server.environment().serverClustered()
                         && !server.config().containsKey("cluster.https_address")
                         && !server.config().containsKey("core.https_address");
         return hidesSettings
+                || IdentityView.of(this) == IdentityView.Extent.PARTIAL
                 || certificates.stream()
                         .filter(Certificate::restricted)
                         .anyMatch(one -> one.fingerprint().equals(server.authUserName()));

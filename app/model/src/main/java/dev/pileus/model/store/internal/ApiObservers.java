@@ -9,7 +9,8 @@ public final class ApiObservers {
                     new AvailabilityObserver(),
                     new UsageObserver(),
                     new EvacuatedBackups.Observer(),
-                    new PlacementGroups.Observer());
+                    new PlacementGroups.Observer(),
+                    new IdentityView.Observer());
 
     private ApiObservers() {}
 }

@@ -1,0 +1,134 @@
+package dev.pileus.model.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.store.internal.IdentityView;
+import dev.pileus.model.store.internal.IdentityView.Extent;
+import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.store.internal.PlacementGroups;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The answers follow the types in LXD's `shared/api`, since LXD 5.21 and 6 are not among the
+/// peers.
+class LxdObservationsTest {
+    private static final String CURRENT = "/1.0/auth/identities/current";
+    private final LxdStandIn lxd;
+
+    LxdObservationsTest() throws Exception {
+        lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
+        lxd.answer(
+                "/1.0",
+                Map.of(
+                        "api_version",
+                        "1.0",
+                        "auth",
+                        "trusted",
+                        "auth_user_method",
+                        "tls",
+                        "api_extensions",
+                        List.of("access_management", "instance_placement_groups"),
+                        "config",
+                        Map.of("core.https_address", ":8443")));
+        lxd.answer("/1.0/cluster/members", List.of());
+        lxd.answer("/1.0/cluster", Map.of());
+    }
+
+    @AfterEach
+    void close() {
+        lxd.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server, admin, EVERYTHING",
+        "server, viewer, EVERYTHING",
+        "server, can_view_projects, PARTIAL",
+        "project, operator, PARTIAL",
+        "project, viewer, PARTIAL"
+    })
+    void visibleSettingsDoNotProveACompleteView(String type, String entitlement, Extent extent)
+            throws InterruptedException {
+        lxd.answer(
+                CURRENT,
+                Map.of(
+                        "fine_grained",
+                        true,
+                        "effective_permissions",
+                        List.of(
+                                Map.of("entity_type", "server", "entitlement", "can_edit"),
+                                Map.of("entity_type", type, "entitlement", entitlement))));
+
+        var image = read();
+
+        assertThat(IdentityView.of(image)).isEqualTo(extent);
+        assertThat(Doubt.aboutInstances(image, List.of()).contains(new Doubt.Restricted()))
+                .isEqualTo(extent == Extent.PARTIAL);
+    }
+
+    @Test
+    void anUnrestrictedCertificateNeedsNoPermissions() throws InterruptedException {
+        lxd.answer(CURRENT, Map.of("fine_grained", false, "effective_permissions", List.of()));
+
+        assertThat(Doubt.aboutInstances(read(), List.of())).isEmpty();
+    }
+
+    @Test
+    void unreadPermissionsLeaveADoubt() throws InterruptedException {
+        lxd.fail(CURRENT, 500, "database is locked");
+
+        assertThat(Doubt.aboutInstances(read(), List.of())).isNotEmpty();
+    }
+
+    @Test
+    void readsTheRulesOfPlacementGroupsThatItUnderstands() throws InterruptedException {
+        lxd.answer(
+                "/1.0/instances",
+                List.of(
+                        Map.of(
+                                "name",
+                                "a",
+                                "project",
+                                "blue",
+                                "expanded_config",
+                                Map.of(PlacementGroups.KEY, "g"))));
+        lxd.answer(
+                "/1.0/placement-groups",
+                List.of(
+                        Map.of(
+                                "name",
+                                "g",
+                                "config",
+                                Map.of("policy", "spread", "rigor", "strict")),
+                        Map.of(
+                                "name",
+                                "newer",
+                                "config",
+                                Map.of("policy", "other", "rigor", "strict"))));
+
+        assertThat(Observations.of(read()).get(PlacementGroups.class))
+                .contains(
+                        new PlacementGroups(
+                                Map.of(
+                                        new PlacementGroups.Name("blue", "g"),
+                                        new PlacementGroups.Rule(true, true))));
+    }
+
+    private ClusterImage read() throws InterruptedException {
+        try (var client = lxd.client()) {
+            return FreshImage.read(
+                    client,
+                    Set.of(UnreadPart.Part.INSTANCES),
+                    Duration.ofSeconds(15),
+                    InstantSource.system());
+        }
+    }
+}
