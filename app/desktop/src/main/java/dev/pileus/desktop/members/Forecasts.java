@@ -7,8 +7,10 @@ import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
+import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.internal.OwnWorkGuard;
 import dev.pileus.model.store.ClusterImage;
@@ -44,7 +46,8 @@ public final class Forecasts {
             var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
-        var verdict = QuorumTexts.of(plan.member(), plan.quorum());
+        var quorum = QuorumTexts.of(plan.member(), plan.quorum());
+        var verdict = startRisk(plan).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
         return new DragForecast(
                 sentence(plan), messages.text(verdict.headline()), verdict.tone(), plan.arrivals());
     }
@@ -55,15 +58,24 @@ public final class Forecasts {
             var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
+        var risk = startRisk(plan);
         return new DragForecast(
                 messages.text(
                         "plan.drop.restore",
                         plan.member(),
                         plan.returning().size(),
                         plan.starting().size()),
-                "",
-                Tone.OK,
+                risk.map(one -> messages.text(one.headline())).orElse(""),
+                risk.map(Remark::tone).orElse(Tone.OK),
                 Map.of());
+    }
+
+    /// Returns the surest failure of a copy or a start; unread figures are left to the dialog.
+    private static Optional<Remark> startRisk(Plan plan) {
+        return StartRisk.in(plan).stream()
+                .filter(risk -> risk.cause().likelihood() != StartRisk.Likelihood.UNREAD)
+                .findFirst()
+                .map(StartRisk::remark);
     }
 
     /// Summarizes a removal, or gives its first obstacle.

@@ -2,7 +2,10 @@ package dev.pileus.desktop.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.api.Product;
+import dev.pileus.api.StatusCode;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.cloud.removal.CephRemoval;
 import dev.pileus.cloud.removal.RemovalCheck;
@@ -87,6 +90,29 @@ class MemberPlansIT {
         window.open(evacuation("node3"), language, Theme.LIGHT);
         window.photograph("plan-" + language.name().toLowerCase(Locale.ROOT));
         assertThat(window.button("#plan-run").isDisabled()).isFalse();
+    }
+
+    @Test
+    void anEvacuationWhoseInstancesWillNotStart() {
+        var db =
+                Map.of(
+                        "name",
+                        "db",
+                        "project",
+                        "default",
+                        "location",
+                        "node3",
+                        "status_code",
+                        StatusCode.RUNNING,
+                        "expanded_config",
+                        Map.of("security.protection.start", "true"));
+        var faulty = SampleCluster.with(List.of(Json.mapper().convertValue(db, Instance.class)));
+        show(
+                new MaintenancePlan(
+                        EvacuationPlan.of(faulty, "node3", EvacuationMode.AUTOMATIC), COMMANDS));
+        window.photograph("plan-start-risks");
+        assertThat(window.says("db will not start on node1.")).isTrue();
+        assertThat(window.says("db may not run on node1.")).isTrue();
     }
 
     @Test

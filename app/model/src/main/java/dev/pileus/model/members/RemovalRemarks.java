@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -77,8 +78,10 @@ final class RemovalRemarks {
         }
         if (removal.answers()) {
             removal.evacuation()
-                    .filter(_ -> removal.staying().isEmpty())
-                    .map(MaintenanceTexts::cautions)
+                    .map(one ->
+                            removal.staying().isEmpty()
+                                    ? MaintenanceTexts.cautions(one)
+                                    : StartRisk.in(one).stream().map(StartRisk::remark).toList())
                     .ifPresent(cautions::addAll);
             if (removal.isContact()) {
                 cautions.add(

@@ -73,6 +73,46 @@ class ForecastIT {
         compare(PileusCluster::start, false);
     }
 
+    @Test
+    @RealIncus6
+    void foreseesAMissingVolumeOnIncus6() {
+        missingVolume(Incus6Cluster::start);
+    }
+
+    @Test
+    @RealPileus
+    @RealContainers
+    void foreseesAMissingVolumeOnPileus() {
+        missingVolume(PileusCluster::start);
+    }
+
+    /// Compares what becomes of the failing instance and of the next one, in which servers differ.
+    private static void missingVolume(Function<ClusterOptions, RealCluster> start) {
+        var tally = new AlarmTally();
+        try (var cluster = start.apply(ClusterOptions.size(2));
+                var trial = new ForecastTrial(cluster, tally)) {
+            cluster.launch(StartFaults.PROBE, "m1", "-c", "cluster.evacuate=migrate");
+            cluster.launch("next", "m1");
+            cluster.client("storage", "volume", "create", "default", "v", "--target", "m1");
+            cluster.client(
+                    "config",
+                    "device",
+                    "add",
+                    StartFaults.PROBE,
+                    "v",
+                    "disk",
+                    "pool=default",
+                    "source=v",
+                    "path=/v");
+            trial.settledImage();
+
+            trial.underFault(() -> trial.evacuate("m1"));
+
+            assertThat(trial.takeMismatches()).isEmpty();
+            assertThat(tally).hasToString("{fault/will fail/failed=1}");
+        }
+    }
+
     private static void compare(Function<ClusterOptions, RealCluster> start, boolean withFaults) {
         var tally = new AlarmTally();
         var mismatches = new ArrayList<String>();
