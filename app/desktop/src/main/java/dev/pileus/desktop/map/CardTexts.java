@@ -6,7 +6,10 @@ import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.status.internal.MemberStanding;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.internal.JoinTimes;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -95,7 +98,11 @@ final class CardTexts {
                 .orElse("");
     }
 
-    String state(ExpectedMember member) {
+    String state(ExpectedMember member, ClusterImage image) {
+        var stalled = JoinTimes.stalledSince(image, member.name(), messages.moments().now());
+        if (member.token().isEmpty() && stalled.isPresent()) {
+            return messages.text(Phrase.of("map.expected.stalled", stalled.get()));
+        }
         return messages.text(
                 member.token()
                         .map(token ->

@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
@@ -21,11 +22,17 @@ import javafx.scene.layout.VBox;
 final class ExpectedCard extends VBox {
     private final List<String> offered;
 
-    ExpectedCard(ExpectedMember member, CardTexts texts, Actions actions, Messages messages) {
+    ExpectedCard(
+            ExpectedMember member,
+            ClusterImage image,
+            CardTexts texts,
+            Actions actions,
+            Messages messages) {
         var entity = new Entity.ExpectedMember(member.name());
         var name = styled(member.name(), "member-name");
         var left = styled(texts.timeLeft(member), "member-address");
-        var state = styled(texts.state(member), "expected-state");
+        var state = styled(texts.state(member, image), "expected-state");
+        state.setWrapText(true);
         var heading = new HBox(8, name, space(), left);
         heading.setAlignment(Pos.CENTER_LEFT);
         var buttons = new FlowPane(10, 0);

@@ -108,7 +108,7 @@ public final class MapController {
         this.stage =
                 new MapStage(
                         () -> new MemberCard(texts, colours),
-                        member -> new ExpectedCard(member, texts, menu, messages),
+                        member -> new ExpectedCard(member, shown, texts, menu, messages),
                         texts,
                         colours);
         this.tray = new MaintenanceTray(messages, () -> new TrayCard(texts, colours));
