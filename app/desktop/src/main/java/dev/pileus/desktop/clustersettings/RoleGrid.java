@@ -2,8 +2,11 @@ package dev.pileus.desktop.clustersettings;
 
 import static dev.pileus.desktop.clustersettings.SettingsForm.label;
 
+import dev.pileus.api.MemberRole;
 import dev.pileus.model.settings.RoleLimitForecast;
 import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
+import dev.pileus.model.settings.SettingRisks;
+import dev.pileus.model.status.internal.DatabaseClients;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import java.util.Comparator;
@@ -20,7 +23,17 @@ final class RoleGrid {
 
     private RoleGrid() {}
 
-    static List<Node> of(RoleLimitForecast forecast, Messages messages) {
+    /// What the grid shows.
+    ///
+    /// @param clients the members that are kept out of the database
+    record Roles(RoleLimitForecast forecast, List<String> clients) {
+        static Roles of(SettingRisks risks) {
+            return new Roles(risks.roles(), DatabaseClients.in(risks.image()));
+        }
+    }
+
+    static List<Node> of(Roles roles, Messages messages) {
+        var forecast = roles.forecast();
         if (forecast.members().isEmpty()) {
             return List.of();
         }
@@ -40,22 +53,25 @@ final class RoleGrid {
                         Comparator.comparing(MemberForecast::now)
                                 .thenComparing(MemberForecast::name, NaturalOrder.IGNORING_CASE))
                 .limit(MOST_ROWS)
-                .forEach(member -> grid.addRow(grid.getRowCount(), row(member, messages)));
+                .forEach(member -> grid.addRow(grid.getRowCount(), row(member, roles, messages)));
         int omitted = forecast.members().size() - MOST_ROWS;
         return omitted > 0
                 ? List.of(grid, label(messages.text("settings.roles.more", omitted), "quiet-text"))
                 : List.of(grid);
     }
 
-    private static Node[] row(MemberForecast member, Messages messages) {
-        var now = messages.text(member.now().title());
+    private static Node[] row(MemberForecast member, Roles roles, Messages messages) {
+        var now =
+                roles.clients().contains(member.name())
+                        ? MemberRole.DATABASE_CLIENT
+                        : messages.text(member.now().title());
         return new Node[] {
             label(member.name(), "settings-name"),
             member.answers()
                     ? label(now, "settings-cell")
                     : label(messages.text("settings.roles.silent", now), "settings-cell", "silent"),
             label(
-                    messages.text(member.afterwards()),
+                    member.isUnchanged() ? now : messages.text(member.afterwards()),
                     "settings-cell",
                     member.isUnchanged() ? "same" : "changed")
         };

@@ -98,7 +98,7 @@ final class SettingsPages {
                 .remarks(risks -> risks.roles().remarks())
                 .changing(
                         "settings-roles",
-                        SettingRisks::roles,
+                        RoleGrid.Roles::of,
                         roles -> RoleGrid.of(roles, form.messages()));
     }
 

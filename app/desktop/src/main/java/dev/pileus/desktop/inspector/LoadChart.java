@@ -6,17 +6,23 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Line;
-import javafx.scene.shape.Polyline;
+import javafx.scene.shape.LineTo;
+import javafx.scene.shape.MoveTo;
+import javafx.scene.shape.Path;
 
 /// Draws a member's load as a bar, and its history as a line across the full width. A dashed line
 /// marks 100 % (all processors busy); above it, the bar and the line are red.
 final class LoadChart {
     private static final double INSET = 6;
+
+    /// The longest time between two connected samples. A round over 1,000 members takes 50 s.
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(90);
 
     /// The margin in pixels above the highest value, which holds the label of the scale.
     private static final double HEADROOM = 20;
@@ -24,7 +30,7 @@ final class LoadChart {
     private final Pane pane;
     private final ProgressBar bar;
     private final Messages messages;
-    private final Polyline line = new Polyline();
+    private final Path line = new Path();
     private final Line full = new Line();
     private final Label peak = new Label();
     private final Label fullLabel = new Label();
@@ -50,7 +56,7 @@ final class LoadChart {
         pane.heightProperty().addListener((_, _, _) -> draw());
     }
 
-    /// Draws the samples, extending the last one to the right edge.
+    /// Draws the samples, with a gap where the member was not measured.
     ///
     /// @param now the time at the right edge
     void show(List<LoadSample> samples, Instant now) {
@@ -69,7 +75,7 @@ final class LoadChart {
     private void draw() {
         double width = pane.getWidth() - 2;
         double height = pane.getHeight() - HEADROOM - INSET;
-        line.getPoints().clear();
+        line.getElements().clear();
         if (width <= 0 || height <= 0 || samples.isEmpty()) {
             full.setVisible(false);
             return;
@@ -77,11 +83,17 @@ final class LoadChart {
         double top = Math.max(1, samples.stream().mapToDouble(LoadSample::load).max().orElse(1));
         var first = samples.getFirst().at();
         double span = Math.max(1, Duration.between(first, now).toMillis());
-        for (var sample : samples) {
-            double passed = Duration.between(first, sample.at()).toMillis();
-            add(1 + width * Math.clamp(passed / span, 0, 1), level(sample, top, height));
+        for (var stretch : stretches(samples, now)) {
+            for (var sample : stretch) {
+                double passed = Duration.between(first, sample.at()).toMillis();
+                double x = 1 + width * Math.clamp(passed / span, 0, 1);
+                double y = level(sample, top, height);
+                if (sample.equals(stretch.getFirst())) {
+                    line.getElements().add(new MoveTo(x, y));
+                }
+                line.getElements().add(new LineTo(x, y));
+            }
         }
-        add(1 + width, level(samples.getLast(), top, height));
         double level = HEADROOM + height * (1 - 1 / top);
         peak.setText(messages.quantities().share(top));
         peak.relocate(INSET, 2);
@@ -95,8 +107,22 @@ final class LoadChart {
         full.setEndY(level);
     }
 
-    private void add(double x, double y) {
-        line.getPoints().addAll(x, y);
+    /// Splits the samples where none was taken for a while, and extends the last one to `now` if it
+    /// is recent.
+    static List<List<LoadSample>> stretches(List<LoadSample> samples, Instant now) {
+        var stretches = new ArrayList<List<LoadSample>>();
+        var reach = Instant.MIN;
+        for (var sample : samples) {
+            if (sample.at().isAfter(reach)) {
+                stretches.add(new ArrayList<>());
+            }
+            stretches.getLast().add(sample);
+            reach = sample.at().plus(LONGEST_PAUSE);
+        }
+        if (!now.isAfter(reach)) {
+            stretches.getLast().add(new LoadSample(now, samples.getLast().load()));
+        }
+        return stretches;
     }
 
     private static double level(LoadSample sample, double top, double height) {

@@ -10,6 +10,7 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.status.FailureTexts;
+import dev.pileus.model.status.internal.DatabaseClients;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
@@ -335,7 +336,7 @@ public final class MapController {
     /// member's database role.
     private Function<CardContent, String> showRaft() {
         var overview = RaftOverview.of(shown);
-        raft.show(overview);
+        raft.show(overview, DatabaseClients.in(shown));
         return card ->
                 texts.duty(card, overview.successors().getOrDefault(card.member(), List.of()));
     }

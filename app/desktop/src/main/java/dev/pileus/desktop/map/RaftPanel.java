@@ -4,7 +4,9 @@ import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -18,6 +20,7 @@ final class RaftPanel extends HBox {
     private final Label votes;
     private final Label survives;
     private final Label successors;
+    private final Label clients;
 
     RaftPanel(Messages messages) {
         super(8);
@@ -28,6 +31,7 @@ final class RaftPanel extends HBox {
         votes = addFigure("map.raft.answering");
         survives = addFigure("map.raft.survives");
         successors = addFigure("map.raft.successors");
+        clients = addFigure("map.raft.clients");
     }
 
     private Label addFigure(String key) {
@@ -42,7 +46,10 @@ final class RaftPanel extends HBox {
         return value;
     }
 
-    void show(RaftOverview raft) {
+    void show(RaftOverview raft, List<String> databaseClients) {
+        clients.setText(messages.text(Phrase.firstOf(databaseClients, 2, ", ")));
+        clients.getParent().setVisible(!databaseClients.isEmpty());
+        clients.getParent().setManaged(!databaseClients.isEmpty());
         var quorum = raft.quorum();
         var unknown = messages.text("map.raft.unknown");
         boolean lost = quorum.state() == Quorum.State.LOST;

@@ -9,6 +9,7 @@ import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.status.States;
+import dev.pileus.model.status.internal.DatabaseClients;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
@@ -211,8 +212,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         private void showFacts(MemberImage member) {
             var tone = States.tone(member);
             var role =
-                    member.member().roles().contains(MemberRole.DATABASE_CLIENT)
-                                    && MemberRun.Role.of(member.member()) == MemberRun.Role.SPARE
+                    DatabaseClients.includes(member.member())
                             ? MemberRole.DATABASE_CLIENT
                             : messages.text(RunWords.role(MemberRun.Role.of(member.member())));
             facts.setText(
