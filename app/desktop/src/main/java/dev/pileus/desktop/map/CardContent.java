@@ -10,6 +10,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.Reachability;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.model.timeline.RecordedInstance;
@@ -62,7 +63,7 @@ record CardContent(
     static CardContent of(MemberImage image, Collection<Instance> instances) {
         return of(
                 image,
-                dots(image, instances),
+                dots(image, instances, true),
                 false,
                 Presence.of(image, MemberStanding.of(image), true));
     }
@@ -79,8 +80,10 @@ record CardContent(
                 Presence.of(image, MemberStanding.of(image), !member.disputed()));
     }
 
-    private static Stream<InstanceDot> dots(MemberImage image, Collection<Instance> instances) {
-        return instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
+    private static Stream<InstanceDot> dots(
+            MemberImage image, Collection<Instance> instances, boolean current) {
+        return instances.stream()
+                .map(instance -> InstanceDot.of(instance, current && image.answers()));
     }
 
     /// Returns the card content for a member and its instances.
@@ -124,7 +127,8 @@ record CardContent(
                                                 dots(
                                                         member,
                                                         byMember.getOrDefault(
-                                                                member.name(), List.of())),
+                                                                member.name(), List.of()),
+                                                        image.isCurrent(UnreadPart.Part.INSTANCES)),
                                                 tight,
                                                 Presence.of(
                                                         member,

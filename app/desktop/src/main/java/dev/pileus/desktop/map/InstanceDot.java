@@ -16,8 +16,8 @@ record InstanceDot(String project, String name, String status, Tone tone) {
         FROZEN,
         STOPPED,
         FAULTY,
-        /// The instance's status is unknown because its member is not known to answer; drawn as a
-        /// ring.
+        /// The instance's status is unknown because its member is not known to answer, or the
+        /// instances could not be read; drawn as a ring.
         UNKNOWN
     }
 

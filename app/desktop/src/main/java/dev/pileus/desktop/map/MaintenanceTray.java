@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.model.store.internal.Restarts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
@@ -39,8 +40,7 @@ final class MaintenanceTray extends HBox {
     private boolean low;
     private boolean past;
 
-    /// The member cards for a past view of the map. They are kept apart from the current cards,
-    /// which remember whether their member was unreachable.
+    /// The member cards for a past view of the map.
     private final Map<CardContent, TrayCard> pastCards = new LinkedHashMap<>();
 
     MaintenanceTray(Messages messages, Supplier<TrayCard> newCard) {
@@ -78,6 +78,7 @@ final class MaintenanceTray extends HBox {
             List<CardContent> members,
             Set<String> selected,
             Map<String, TrayProgress> underway,
+            Restarts restarts,
             boolean nowLow) {
         low = nowLow;
         past = false;
@@ -85,7 +86,11 @@ final class MaintenanceTray extends HBox {
         cards.keySet().retainAll(members.stream().map(CardContent::member).toList());
         for (var member : members) {
             var card = cards.computeIfAbsent(member.member(), _ -> newCard.get());
-            card.show(member, Optional.ofNullable(underway.get(member.member())), low);
+            card.show(
+                    member,
+                    Optional.ofNullable(underway.get(member.member())),
+                    low,
+                    restarts.members().contains(member.member()));
             card.select(selected.contains(member.member()));
         }
         row.getChildren()
@@ -100,7 +105,7 @@ final class MaintenanceTray extends HBox {
         pastCards.keySet().retainAll(Set.copyOf(members));
         for (var member : members) {
             var card = pastCards.computeIfAbsent(member, _ -> newCard.get());
-            card.show(member, Optional.empty(), low);
+            card.show(member, Optional.empty(), low, false);
             card.showDifference(marks);
         }
         row.getChildren().setAll(members.stream().map(pastCards::get).toList());

@@ -15,6 +15,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.Restarts;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Map;
@@ -314,7 +315,7 @@ public final class MapController {
         dropRow.fold(false);
         var resting =
                 cards.values().stream().filter(card -> card.condition().inMaintenance()).toList();
-        tray.show(resting, selection.members(), underway, dropRow.isLow());
+        tray.show(resting, selection.members(), underway, Restarts.in(shown), dropRow.isLow());
         var view = new MapLayout.Viewport(stage.getWidth(), stage.getHeight(), columns);
         var layout =
                 MapLayout.of(
@@ -348,8 +349,12 @@ public final class MapController {
         var members = selection.members();
         var failure = FailureMarks.NONE;
         var remark = "";
+        var unread =
+                shown.unread().stream().filter(one -> one.part() == Part.INSTANCES).findFirst();
         if (shown.pending().contains(Part.INSTANCES)) {
             remark = messages.text("map.loading.instances");
+        } else if (unread.isPresent() && !footer.previewsFailure().get()) {
+            remark = messages.text("map.instances.outdated", unread.get().reason());
         } else if (footer.previewsFailure().get() && members.isEmpty()) {
             remark = messages.text("map.whatIf.hint");
         } else if (footer.previewsFailure().get()) {

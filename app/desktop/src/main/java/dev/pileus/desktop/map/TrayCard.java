@@ -35,9 +35,6 @@ final class TrayCard extends VBox {
     private final ProgressBar progress = new ProgressBar();
     private @Nullable CardContent content;
 
-    /// Whether the member has failed a reachability probe since it entered the maintenance tray.
-    private boolean wasAway;
-
     TrayCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
         dots = new InstanceDots(WIDTH - 24, 12, colours);
@@ -66,7 +63,8 @@ final class TrayCard extends VBox {
     ///
     /// @param busy the progress of a running evacuation or restore; empty if there is none
     /// @param low whether the tray is too short to show the instances
-    void show(CardContent shown, Optional<TrayProgress> busy, boolean low) {
+    /// @param restarted whether the member has restarted during this maintenance
+    void show(CardContent shown, Optional<TrayProgress> busy, boolean low, boolean restarted) {
         content = shown;
         setId("card-" + shown.member());
         dot.show(shown.presence().tone());
@@ -80,12 +78,12 @@ final class TrayCard extends VBox {
                                         badge.label(texts.sign(badge), shown.isDoubtfulLeader()))
                                 .toList());
         boolean away = shown.presence().reachability().hasFailed();
-        wasAway |= away;
+
         state.setText(
                 busy.filter(_ -> !away)
                         .map(TrayProgress::text)
-                        .orElseGet(() -> texts.inMaintenance(shown, wasAway)));
-        boolean back = wasAway && shown.answers() && busy.isEmpty();
+                        .orElseGet(() -> texts.inMaintenance(shown, restarted)));
+        boolean back = restarted && shown.answers() && busy.isEmpty();
         ToneStyle.paint(state, back ? Tone.OK : shown.presence().tone());
         pseudoClassStateChanged(SILENT, shown.isMissing());
         progress.setVisible(busy.isPresent());

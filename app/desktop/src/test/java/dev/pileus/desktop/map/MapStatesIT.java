@@ -11,16 +11,24 @@ import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.join.JoinPlacement;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.Trouble;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.JoinTimes;
+import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.store.internal.Restarts;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -53,6 +61,8 @@ class MapStatesIT {
                     .containsExactlyInAnyOrder("rack-a", "▲ rack-b", "▲ rack-c");
 
             window.show(evacuated);
+            assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers");
+            window.show(Observations.add(evacuated, new Restarts(Set.of("node3"))));
             assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers again");
         }
     }
@@ -216,6 +226,49 @@ class MapStatesIT {
             assertThat(FxThread.ask(() -> window.scene().getRoot().lookupAll(".expected-card")))
                     .hasSize(2)
                     .isEqualTo(cards);
+        }
+    }
+
+    @Test
+    void saysThatInstancesAreOutdatedAndThatAJoinHasStalled() {
+        var join =
+                new JoinPlacement(
+                        "m5", "default", List.of(), SampleCluster.NOW, List.of(), List.of());
+        var image =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                        .running("m1", "web")
+                        .unread(UnreadPart.Part.INSTANCES, "timed out")
+                        .certificate("server", "m5")
+                        .config(JoinPlacement.key("m5"), join.value())
+                        .image();
+        try (var window = new MapWindow()) {
+            window.show(
+                    Observations.add(
+                            image, JoinTimes.seen(image, SampleCluster.NOW.minusSeconds(540))));
+            window.photograph("map-outdated");
+
+            assertThat(window.texts("#map-remark"))
+                    .containsExactly("The instances shown may be outdated: timed out");
+            assertThat(CardContent.allOf(image).values())
+                    .flatExtracting(CardContent::dots)
+                    .extracting(InstanceDot::tone)
+                    .containsExactly(InstanceDot.Tone.UNKNOWN);
+            assertThat(window.texts(".expected-state").getFirst()).startsWith("No progress since");
+        }
+    }
+
+    @Test
+    void theRaftViewNamesDatabaseClients() {
+        try (var window = new MapWindow()) {
+            window.show(
+                    Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
+                            .member("m4", "roles", List.of("database-client"))
+                            .image());
+            // RAFTMODE
+
+            window.photograph("map-raft-client");
+
+            assertThat(window.texts(".raft-value")).endsWith("m4");
         }
     }
 }

@@ -238,7 +238,16 @@ public final class ClientSource implements ClusterSource {
 
     @Override
     public void ping(String member, Duration timeout) {
-        explained(() -> withoutFailover(timeout).server().get(member));
+        processId(member, timeout);
+    }
+
+    @Override
+    public long processId(String member, Duration timeout) {
+        var about =
+                explained(() -> withoutFailover(timeout).server().get(member))
+                        .value()
+                        .environment();
+        return about.serverName().equals(member) ? about.serverPid() : 0;
     }
 
     @Override

@@ -85,6 +85,12 @@ public interface ClusterSource {
     /// Returns the space usage of a pool on a member, in bytes; empty if it cannot be read.
     Optional<Usage> poolUsage(String member, String pool, Duration timeout);
 
+    /// Pings a member, and returns the process ID of its daemon; 0 if that is not known.
+    default long processId(String member, Duration timeout) {
+        ping(member, timeout);
+        return 0;
+    }
+
     /// Sends the cheapest request that the cluster has to forward to the member.
     default void ping(String member, Duration timeout) {
         resources(member, timeout);

@@ -55,6 +55,7 @@ final class LoadWatch {
     private final MemberObservations book;
     private final Duration timeout;
     private final Runnable news;
+    private final RestartWatch restarts;
     private final Semaphore turns = new Semaphore(AT_ONCE);
     private final Semaphore criticalTurns = new Semaphore(AT_ONCE);
     private final Map<String, Instant> started = new HashMap<>();
@@ -76,11 +77,13 @@ final class LoadWatch {
         this.book = book;
         this.timeout = timeout;
         this.news = news;
+        restarts = new RestartWatch(seen -> board.change(draft -> draft.observe(seen)));
     }
 
     /// Starts a read for every member that is due and not offline; returns at once. Called by one
     /// thread only.
     void ask() {
+        restarts.listed(book.members());
         var now = board.time().instant();
         var members =
                 book.members().stream()
@@ -144,7 +147,9 @@ final class LoadWatch {
             return;
         }
         try {
-            book.loaded(name, load(name), board.time().instant());
+            var load = load(name);
+            load.uptime().ifPresent(uptime -> restarts.uptime(name, uptime));
+            book.loaded(name, load, board.time().instant());
         } catch (TroubleException unread) {
             book.unread(name);
             ping(name);
@@ -158,7 +163,7 @@ final class LoadWatch {
     private boolean ping(String name) {
         var began = board.time().instant();
         try {
-            source.ping(name, timeout);
+            restarts.process(name, source.processId(name, timeout));
             book.answered(name, board.time().instant());
             return true;
         } catch (TroubleException failure) {
