@@ -11,6 +11,7 @@ import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.internal.DatabaseClients;
+import dev.pileus.model.status.internal.LocalVolumes;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
@@ -360,7 +361,11 @@ public final class MapController {
         } else if (footer.previewsFailure().get()) {
             var impact = FailureImpact.of(shown, members);
             failure = FailureMarks.of(shown, members, impact);
-            remark = messages.text(FailureTexts.of(impact));
+            remark =
+                    messages.text(FailureTexts.of(impact))
+                            + LocalVolumes.lostWith(shown, members)
+                                    .map(lost -> " " + messages.text(lost))
+                                    .orElse("");
         }
         stage.select(members, selection.instance(), failure);
         footer.show(stage.edges(), remark);
