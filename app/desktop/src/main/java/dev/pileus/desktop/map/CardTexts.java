@@ -204,7 +204,13 @@ final class CardTexts {
             case FAILS ->
                     messages.text(
                             "map.whatIf.fails",
-                            card.dots().stream().filter(InstanceDot::isUp).count());
+                            card.dots().stream()
+                                    .filter(dot ->
+                                            dot.isUp()
+                                                    || (card.answers()
+                                                            && dot.tone()
+                                                                    == InstanceDot.Tone.UNKNOWN))
+                                    .count());
             case PROMOTED -> messages.text("map.whatIf.promoted");
             case LOSES_DATABASE -> messages.text("map.whatIf.noDatabase");
         };

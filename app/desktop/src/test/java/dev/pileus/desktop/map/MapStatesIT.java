@@ -245,7 +245,7 @@ class MapStatesIT {
             window.show(
                     Observations.add(
                             image, JoinTimes.seen(image, SampleCluster.NOW.minusSeconds(540))));
-            window.photograph("map-outdated");
+            window.photograph("map-stalled-join");
 
             assertThat(window.texts("#map-remark"))
                     .containsExactly("The instances shown may be outdated: timed out");
@@ -264,7 +264,7 @@ class MapStatesIT {
                     Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
                             .member("m4", "roles", List.of("database-client"))
                             .image());
-            // RAFTMODE
+            Desktop.act(() -> window.lanes.set(LaneMode.RAFT));
 
             window.photograph("map-raft-client");
 
