@@ -9,7 +9,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.config.YamlDocument.MalformedException;
-import dev.pileus.model.config.internal.SharedEdit;
+import dev.pileus.model.edits.internal.SharedEdit;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.ConfigChange;

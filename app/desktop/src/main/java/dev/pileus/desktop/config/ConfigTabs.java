@@ -5,7 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.config.internal.SharedEdit;
+import dev.pileus.model.edits.internal.SharedEdit;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;

@@ -14,7 +14,7 @@ import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.status.States;
-import dev.pileus.model.status.internal.LocalVolumes;
+import dev.pileus.model.status.internal.LostVolumes;
 import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -120,7 +120,7 @@ final class MemberController {
         var lines = new ArrayList<>(FailureTexts.lines(alone));
         failureVerdict.setText(messages.text(lines.removeFirst()));
         ToneStyle.paint(failureVerdict, FailureTexts.tone(alone));
-        LocalVolumes.lostWith(image, Set.of(member.name())).ifPresent(lines::add);
+        LostVolumes.describe(image, Set.of(member.name())).ifPresent(lines::add);
         var domain = member.member().failureDomain();
         var neighbours =
                 image.members().stream()

@@ -11,7 +11,7 @@ import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.internal.DatabaseClients;
-import dev.pileus.model.status.internal.LocalVolumes;
+import dev.pileus.model.status.internal.LostVolumes;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
@@ -363,7 +363,7 @@ public final class MapController {
             failure = FailureMarks.of(shown, members, impact);
             remark =
                     messages.text(FailureTexts.of(impact))
-                            + LocalVolumes.lostWith(shown, members)
+                            + LostVolumes.describe(shown, members)
                                     .map(lost -> " " + messages.text(lost))
                                     .orElse("");
         }

@@ -1,6 +1,6 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.config.internal.SecretSettings;
+import dev.pileus.model.edits.internal.SecretSettings;
 import dev.pileus.model.settings.SettingChange;
 import java.util.Collection;
 import java.util.Map;

@@ -5,7 +5,8 @@ import java.util.List;
 /// The registry of all [ApiObserver]s.
 public final class ApiObservers {
     public static final List<ApiObserver> ALL =
-            List.of(JoinTimes.OBSERVER, 
+            List.of(
+                    JoinTimes.OBSERVER,
                     new AvailabilityObserver(),
                     new UsageObserver(),
                     new EvacuatedBackups.Observer(),

@@ -1,4 +1,4 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A resource whose configuration reaches the instances that use it. Each kind implements
-/// this as a
+/// A resource whose configuration reaches the instances that use it. Each kind implements this as a
 /// record, and gets its plan, conflict check and undo from [SharedEdit].
 public interface SharedResource {
     Entity subject();

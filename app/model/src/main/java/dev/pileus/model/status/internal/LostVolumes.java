@@ -8,22 +8,21 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Finds the custom volumes and buckets that only one member stores. They are read from the
-/// pools'
+/// Finds the custom volumes and buckets that only one member stores. They are read from the pools'
 /// `used_by`, whose URLs name that member as their target.
-public final class LocalVolumes {
+public final class LostVolumes {
     private static final int NAMED = 4;
     private static final Pattern URL =
             Pattern.compile(
                     "/1\\.0/storage-pools/[^/]+/(?:volumes/custom|buckets)/([^/?]+)\\?(?:.*&)?target=([^&]+).*");
 
-    private LocalVolumes() {}
+    private LostVolumes() {}
 
     /// Says which volumes are lost with the disks of some members; empty if there are none.
-    public static Optional<Phrase> lostWith(ClusterImage image, Collection<String> members) {
+    public static Optional<Phrase> describe(ClusterImage image, Collection<String> members) {
         var names =
                 image.definitions().pools().stream()
-                        .filter(pool -> !pool.isShared())
+                        .filter(pool -> !image.capabilities().isShared(pool))
                         .flatMap(pool ->
                                 pool.usedBy().stream()
                                         .map(URL::matcher)

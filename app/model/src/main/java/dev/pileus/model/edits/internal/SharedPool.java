@@ -1,9 +1,9 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.config.internal.SharedResource.Impact;
+import dev.pileus.model.edits.internal.SharedResource.Impact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;

@@ -1,8 +1,8 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.config.internal.SharedConfig.Field;
-import dev.pileus.model.config.internal.SharedConfig.Section;
+import dev.pileus.model.edits.internal.SharedConfig.Field;
+import dev.pileus.model.edits.internal.SharedConfig.Section;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -2,7 +2,7 @@ package dev.pileus.model.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.status.internal.LocalVolumes;
+import dev.pileus.model.status.internal.LostVolumes;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;
@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-class LocalVolumesIT {
+class LostVolumesIT {
     @Nested
     @RealIncus
     class OnIncus {
@@ -55,10 +55,10 @@ class LocalVolumesIT {
                         FreshImage.read(
                                 client, Set.of(), Duration.ofSeconds(10), InstantSource.system());
 
-                assertThat(LocalVolumes.lostWith(image, Set.of("m2")).toString())
+                assertThat(LostVolumes.describe(image, Set.of("m2")).toString())
                         .as("%s", image.definitions().pools())
                         .contains(pool + "/lonely");
-                assertThat(LocalVolumes.lostWith(image, Set.of("m1")).toString())
+                assertThat(LostVolumes.describe(image, Set.of("m1")).toString())
                         .doesNotContain("lonely");
             } finally {
                 cluster.client("storage", "volume", "delete", pool, "lonely", "--target", "m2");

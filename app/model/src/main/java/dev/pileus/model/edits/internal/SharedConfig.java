@@ -1,4 +1,4 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;

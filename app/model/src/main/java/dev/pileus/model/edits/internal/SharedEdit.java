@@ -1,4 +1,4 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
@@ -11,7 +11,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.config.internal.SharedResource.Impact;
+import dev.pileus.model.edits.internal.SharedResource.Impact;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.status.DoubtTexts;

@@ -1,4 +1,4 @@
-package dev.pileus.model.config.internal;
+package dev.pileus.model.edits.internal;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -9,8 +9,7 @@ import java.util.Optional;
 
 /// Writes the changed fields of a resource, and never overwrites a concurrent change.
 ///
-/// @param base the version that an edit replaces as a whole; empty for an undo, which needs
-/// only
+/// @param base the version that an edit replaces as a whole; empty for an undo, which needs only
 ///   its own fields to be untouched
 public record SharedWrite(
         SharedResource resource, List<FieldChange> changes, Optional<Versioned<SharedConfig>> base)
