@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Warning;
+import dev.pileus.model.store.internal.Availability;
 import java.util.List;
 import java.util.Map;
 
@@ -8,8 +9,8 @@ import java.util.Map;
 /// warnings with an empty `entity_url`, such as those of Incus 7 about networks.
 record UnavailableNames(Map<Scope, List<String>> names) {
     static final UnavailableNames NONE = new UnavailableNames(Map.of());
-    static final String POOL_WARNING = "Storage pool unavailable";
-    static final String NETWORK_WARNING = "Network unavailable";
+    static final String POOL_WARNING = Availability.POOL_WARNING;
+    static final String NETWORK_WARNING = Availability.NETWORK_WARNING;
 
     UnavailableNames {
         names = Map.copyOf(names);
