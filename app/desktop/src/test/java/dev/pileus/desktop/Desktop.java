@@ -1,5 +1,7 @@
 package dev.pileus.desktop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pileus.model.cloud.LookupSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,12 +16,15 @@ import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxToolkit;
 
-/// Gives a test class JavaFX, which runs once for all of them.
-public final class Desktop implements BeforeAllCallback {
+/// Gives a test class JavaFX, which runs once for all of them. A CSS warning fails a test that
+/// needs no cluster.
+public final class Desktop implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
     /// The moment of the design's pictures.
     public static final Clock CLOCK = Clock.fixed(SampleCluster.NOW, ZoneOffset.UTC);
 
@@ -29,6 +34,8 @@ public final class Desktop implements BeforeAllCallback {
                 throw new IllegalStateException("This test searches for no servers");
             };
 
+    private final StyleWarnings styleWarnings = new StyleWarnings();
+
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         FxToolkit.registerPrimaryStage();
@@ -36,6 +43,19 @@ public final class Desktop implements BeforeAllCallback {
         UnpaintedFrames.install();
         // most of what a test waits for is there with the next frame
         Awaitility.setDefaultPollDelay(Duration.ZERO);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        styleWarnings.start();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        var warnings = styleWarnings.stop();
+        if (!context.getTags().contains("cluster")) {
+            assertThat(warnings).as("CSS warnings; a scene needs Look.dress").isEmpty();
+        }
     }
 
     /// An empty directory within one of a test class, for each test its own.

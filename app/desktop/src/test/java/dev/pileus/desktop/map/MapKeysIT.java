@@ -35,11 +35,12 @@ class MapKeysIT {
     private final SceneRobot robot = new SceneRobot();
     private final Button neighbour = FxThread.ask(Button::new);
     private final Stage stage = FxThread.ask(Stage::new);
+    private final Look look = FxThread.ask(() -> new Look(Theme.LIGHT, Language.ENGLISH));
     private final MapController map =
             FxThread.ask(() ->
                     new MapController(
                             new Messages(Language.ENGLISH, Desktop.CLOCK),
-                            new Look(Theme.LIGHT, Language.ENGLISH),
+                            look,
                             actions,
                             new Actions(),
                             new SimpleObjectProperty<>(LaneMode.FAILURE_DOMAINS),
@@ -50,6 +51,7 @@ class MapKeysIT {
         Desktop.act(() -> {
             var view = Screens.MAP_VIEW.open(new Messages(Language.ENGLISH, Desktop.CLOCK), map);
             var scene = new Scene(new HBox(view, neighbour), 1000, 642);
+            look.dress(scene, lifetime);
             stage.setScene(scene);
             stage.show();
             map.show(SampleCluster.image());
