@@ -1,0 +1,121 @@
+package dev.pileus.tooling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.testkit.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What `./pileus test` prints, logs and returns, with a stand-in for Maven.
+@EnabledOnOs(value = OS.LINUX, disabledReason = "Runs the scripts with bash 4 or newer")
+class TestOutputTest {
+    private static final String SCRIPT =
+            """
+            set -eo pipefail
+            root=$0 output=$1 ending=$2
+            . "$root/.ci/tests"
+            for step in need_jdk need_drawing satisfy; do eval "$step() { :; }"; done
+            maven() {
+                cd "$root" && mkdir surefire-reports
+                echo '  <testcase name="works" classname="a.OneTest"/>' >surefire-reports/a.xml
+                printf %s "$output"
+                eval "$ending"
+            }
+            run_tests --quick
+            """;
+    private static final String PASSED =
+            """
+            [INFO] Building Pileus engine: api 0.1.0-SNAPSHOT                        [3/23]
+            [INFO] Running a.OneTest
+            a daemon's log
+            [INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 0.1 s -- in a.OneTest
+            [INFO] Running a.JoinIT
+            [INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 8.5 s -- in a.JoinIT
+            """;
+    private static final String FAILED =
+            """
+            [WARNING] /a/One.java:[3,9] [UnusedVariable] The field 'x' is never read.
+              Did you mean to remove this line?
+            [ERROR] a.TwoTest.adds -- Time elapsed: 0.1 s <<< FAILURE!
+            expected: 2
+             but was: 3
+            """;
+
+    @TempDir private Path root;
+
+    @BeforeEach
+    void linkTheScripts() throws IOException {
+        Files.createSymbolicLink(root.resolve(".ci"), Path.of("../../.ci").toRealPath());
+    }
+
+    @Test
+    void printsProgressAndLogsTheRest() {
+        var ended = run("true", PASSED, "true");
+
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.output())
+                .contains("Pileus engine: api", "JoinIT, 8 s", "1 passed, 0 failed")
+                .doesNotContain("a daemon's log", "OneTest");
+        assertThat(root.resolve("target/test.log")).hasContent(PASSED);
+    }
+
+    @Test
+    void printsFailuresWithTheirDetails() {
+        var ended = run("", FAILED + PASSED, "false");
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.output()).contains(FAILED, "FAILED in").doesNotContain("a daemon's log");
+    }
+
+    @Test
+    void printsAllOutputOfAFailureInCi() {
+        var ended = run("true", FAILED + PASSED, "false");
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.output()).contains(FAILED + PASSED);
+    }
+
+    @Test
+    void printsTheLastLinesOfAMavenThatDied() {
+        var ended = run("", PASSED + "Out of memory", "exit 137");
+
+        assertThat(ended.exitCode()).isEqualTo(137);
+        assertThat(ended.output()).contains("Out of memory");
+    }
+
+    @Test
+    void aSkipFailsInCiAlthoughMavenPasses() {
+        var skip = "printf '  <testcase name=\"x\">\\n    <skipped/>\\n' >>surefire-reports/a.xml";
+
+        var ended = run("true", PASSED, skip);
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.errors()).contains("No test may be skipped");
+    }
+
+    @Test
+    void namesATestThatHangs() {
+        var script =
+                """
+                coproc ../../.ci/test-progress 0 1
+                echo "$0[INFO] Running a.HungTest" >&"${COPROC[1]}"
+                grep -m 1 HungTest <&"${COPROC[0]}"
+                """;
+
+        assertThat(Command.of("bash", "-c", script, PASSED).output())
+                .contains("still running HungTest");
+    }
+
+    private Command.Result run(String ci, String output, String ending) {
+        return Command.of("bash", "-c", SCRIPT, root.toString(), output, ending)
+                .in(Map.of("PATH", System.getenv("PATH"), "CI", ci))
+                .run();
+    }
+}
