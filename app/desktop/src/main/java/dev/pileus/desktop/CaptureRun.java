@@ -48,6 +48,12 @@ final class CaptureRun {
 
     void start() {
         if (options.driver().isPresent()) {
+            // A driver whose step has thrown would never finish.
+            Thread.currentThread()
+                    .setUncaughtExceptionHandler((_, failure) -> {
+                        LOG.error("Cannot operate the window", failure);
+                        fail(failure.toString());
+                    });
             options.driver().get().opened(session());
         } else {
             // Minimizes the window, so that JavaFX paints only the screenshot and not the frames

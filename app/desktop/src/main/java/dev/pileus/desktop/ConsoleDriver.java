@@ -1,7 +1,9 @@
 package dev.pileus.desktop;
 
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.store.ClusterImage;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.function.Consumer;
@@ -14,6 +16,11 @@ public interface ConsoleDriver {
     /// Returns the clock that the console shows times by.
     default Clock clock() {
         return Clock.system(ZoneId.systemDefault());
+    }
+
+    /// Returns the directory of the console's connections, settings and history.
+    default Path configuration() {
+        return ConfigDirectory.ofThisUser();
     }
 
     /// Runs on the FX thread when the window has opened, before the cluster is loaded.

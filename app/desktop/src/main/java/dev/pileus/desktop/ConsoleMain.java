@@ -71,7 +71,10 @@ public final class ConsoleMain {
     }
 
     private static void start(CommandLineOptions options) throws StartException {
-        var directory = ConfigDirectory.ofThisUser();
+        var directory =
+                options.driver()
+                        .map(ConsoleDriver::configuration)
+                        .orElseGet(ConfigDirectory::ofThisUser);
         var clock =
                 options.driver()
                         .map(ConsoleDriver::clock)

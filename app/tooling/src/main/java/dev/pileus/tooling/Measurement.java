@@ -54,24 +54,28 @@ public final class Measurement {
     private final ObservableValue<ClusterImage> image;
     private final Runnable refresh;
     private final Scene scene;
+    private final boolean standIn;
     private final Runnable lastStep;
     private final Consumer<String> failed;
     private final Deque<Phase> phases = new ArrayDeque<>();
 
-    private Measurement(ConsoleDriver.Session session, boolean slider) {
+    private Measurement(ConsoleDriver.Session session, boolean standIn) {
         this.shell = session.shell();
         this.image = session.image();
         this.refresh = session.refresh();
         this.scene = session.scene();
-        this.lastStep = slider ? new SliderSteps(session)::run : session.finished();
+        this.standIn = standIn;
+        this.lastStep = standIn ? new SliderSteps(session)::run : session.finished();
         this.failed = session.failed();
     }
 
     /// Starts the console and runs the benchmark.
     ///
-    /// Usage: `Measurement [--no-slider] CONSOLE_OPTION...`. The slider needs a gapless history.
+    /// Usage: `Measurement [--any-cluster] CONSOLE_OPTION...`. The option leaves out what needs the
+    /// benchmark's stand-in server: the slider, which needs a gapless history; the reload, which
+    /// shows only by a changed number of instances; and phases for which the cluster is too small.
     public static void main(String[] arguments) {
-        boolean slider = arguments.length == 0 || !arguments[0].equals("--no-slider");
+        boolean standIn = arguments.length == 0 || !arguments[0].equals("--any-cluster");
         var driver =
                 new ConsoleDriver() {
                     @Override
@@ -81,17 +85,17 @@ public final class Measurement {
 
                     @Override
                     public void loaded(Session session) {
-                        new Measurement(session, slider).start();
+                        new Measurement(session, standIn).start();
                     }
                 };
-        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, slider ? 0 : 1, arguments.length));
+        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, standIn ? 0 : 1, arguments.length));
     }
 
     /// A simulated user interaction that lasts many frames.
     ///
     /// @param begin runs once, before the first frame
     /// @param move runs before each frame and receives its number
-    /// @param effect reads what the moves change in the window; a phase that changes nothing fails
+    /// @param effect reads what the moves change in the window; without a change no figure counts
     private record Phase(String name, Runnable begin, IntConsumer move, Supplier<?> effect) {}
 
     private void start() {
@@ -229,7 +233,11 @@ public final class Measurement {
 
     private void next() {
         if (phases.isEmpty()) {
-            poll();
+            if (standIn) {
+                poll();
+            } else {
+                finish();
+            }
             return;
         }
         var phase = phases.remove();
@@ -247,10 +255,25 @@ public final class Measurement {
                 () -> image.getValue().instances().size() != before,
                 () -> {
                     say("reading all again", uptime() - began, "ms");
-                    memory();
-                    FxThread.later(lastStep);
+                    finish();
                 });
         refresh.run();
+    }
+
+    private void finish() {
+        memory();
+        FxThread.later(lastStep);
+    }
+
+    private void withoutEffect(Phase phase) {
+        if (standIn) {
+            failed.accept("'" + phase.name() + "' has changed nothing in the window");
+        } else {
+            System.out.printf(
+                    "%-24s not measured: it changes nothing in this cluster's window%n",
+                    phase.name());
+            next();
+        }
     }
 
     /// Prints the resident memory before forcing a garbage collection, as in normal use, then the
@@ -297,7 +320,7 @@ public final class Measurement {
             if (frame == FRAMES) {
                 stop();
                 if (effects.size() < 2) {
-                    failed.accept("'" + phase.name() + "' has changed nothing in the window");
+                    withoutEffect(phase);
                     return;
                 }
                 Arrays.sort(costs);

@@ -7,15 +7,9 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Random;
 import javafx.animation.AnimationTimer;
-import javafx.event.Event;
-import javafx.event.EventType;
-import javafx.geometry.Point3D;
-import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.image.WritableImage;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.input.PickResult;
 import org.jspecify.annotations.Nullable;
 
 /// Measures jumps of the time slider to random moments: the time from the click until the whole
@@ -87,8 +81,8 @@ final class SliderSteps extends AnimationTimer {
         double x = slider.getLayoutBounds().getWidth() * random.nextDouble(0.02, 0.9);
         began = System.nanoTime();
         spent = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        fire(slider, MouseEvent.MOUSE_PRESSED, x);
-        fire(slider, MouseEvent.MOUSE_RELEASED, x);
+        MouseInput.fire(slider, MouseEvent.MOUSE_PRESSED, x, 1);
+        MouseInput.fire(slider, MouseEvent.MOUSE_RELEASED, x, 1);
     }
 
     private void paint() {
@@ -126,30 +120,5 @@ final class SliderSteps extends AnimationTimer {
         Measurement.say("  without rasterizing", layouts[STEPS / 2], "ms");
         Measurement.say("  on the FX thread", costs[STEPS / 2], "ms");
         session.finished().run();
-    }
-
-    private static void fire(Node slider, EventType<MouseEvent> type, double x) {
-        var point = slider.localToScene(x, 1);
-        Event.fireEvent(
-                slider,
-                new MouseEvent(
-                        type,
-                        point.getX(),
-                        point.getY(),
-                        0,
-                        0,
-                        MouseButton.PRIMARY,
-                        1,
-                        false,
-                        false,
-                        false,
-                        false,
-                        true,
-                        false,
-                        false,
-                        false,
-                        false,
-                        true,
-                        new PickResult(slider, new Point3D(x, 1, 0), 0)));
     }
 }

@@ -1,12 +1,16 @@
 package dev.pileus.tooling;
 
+import com.jcraft.jsch.Session;
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
 import dev.pileus.desktop.Picture;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.connections.ConfigDirectory;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.AnimationTimer;
+import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
@@ -32,12 +38,15 @@ import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.InputMethodEvent;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /// Draws the pictures of the guide from the real program, for `./pileus tour`: each in every
-/// language and theme. Needs a sandbox that `app/docs/furnish-tour` has prepared. A file is only
-/// replaced by a picture that looks different.
+/// language and theme. Leaves out those whose subject the cluster lacks; `app/docs/furnish-tour`
+/// gives a sandbox all of them. A file is only replaced by a picture that looks different.
 public final class Tour {
     /// The fixed clock of a tour, which keeps the pictures reproducible.
     private static final Clock CLOCK =
@@ -78,21 +87,30 @@ public final class Tour {
 
     /// Starts the console and writes the guide's screenshots to a folder.
     ///
-    /// Usage: `Tour FOLDER CONSOLE_OPTION...`
-    public static void main(String[] arguments) {
+    /// Usage: `Tour FOLDER [--fixed-clock] CONSOLE_OPTION...`. The fixed clock suits the times that
+    /// [TourMain] serves.
+    public static void main(String[] arguments) throws IOException {
+        boolean fixed = arguments.length > 1 && arguments[1].equals("--fixed-clock");
+        var scratch = ScratchConfiguration.copyOf(ConfigDirectory.ofThisUser());
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(scratch::close));
         var driver =
                 new ConsoleDriver() {
                     @Override
                     public Clock clock() {
-                        return CLOCK;
+                        return fixed ? CLOCK : ConsoleDriver.super.clock();
+                    }
+
+                    @Override
+                    public Path configuration() {
+                        return scratch.directory();
                     }
 
                     @Override
                     public void loaded(Session session) {
-                        new Tour(session, Path.of(arguments[0])).start();
+                        new Tour(session, Path.of(arguments[0])).startWhenRead(session.image());
                     }
                 };
-        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, 1, arguments.length));
+        ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, fixed ? 2 : 1, arguments.length));
     }
 
     /// A picture and the interactions that lead to it.
@@ -103,7 +121,7 @@ public final class Tour {
     /// @param action the id of the action that opens a dialog or window; empty for none
     /// @param typed the text to enter, by the id of the field
     /// @param presses ids of buttons, of fields in which Enter is pressed, or of tables whose first
-    ///   row is selected, one after the other
+    ///   row is selected, one after the other; a member's card is held over the Maintenance tray
     private record Shot(
             String name,
             View.Place view,
@@ -155,6 +173,7 @@ public final class Tour {
                             .pressing("#mark-unknown", "#wizard-next"),
                     new Shot("map", View.Place.MAP),
                     new Shot("member", View.Place.MAP).of(MEMBER),
+                    new Shot("drag", View.Place.MAP).of(MEMBER).pressing("#card-m2"),
                     new Shot("evacuate", View.Place.MAP).of(MEMBER).doing("member.evacuate"),
                     new Shot("add-member", View.Place.MAP)
                             .doing("member.add")
@@ -231,10 +250,48 @@ public final class Tour {
                     new Shot("certificate", View.Place.CERTIFICATES).doing("cluster.certificate"),
                     new Shot("repair", View.Place.MAP).doing("cluster.repair"));
 
-    private void start() {
+    private static boolean canDraw(Shot shot, ClusterImage image) {
+        var definitions = image.definitions();
+        return switch (shot.selected()) {
+            case Entity.Member(var name) -> image.member(name).isPresent();
+            case Entity.Instance(var project, var name) ->
+                    image.instance(new InstanceKey(project, name)).isPresent();
+            case Entity.Network(var project, var name) ->
+                    definitions.network(project, name).isPresent();
+            case Entity.Project(var name) -> definitions.project(name).isPresent();
+            // The image lists no volumes; furnish-tour creates them together with its network.
+            case Entity.StoragePool _ when shot.name().equals("volumes") ->
+                    canDraw(shot.of(NETWORK), image);
+            case Entity.StoragePool(var name) -> definitions.pool(name).isPresent();
+            default -> true;
+        };
+    }
+
+    /// Waits for pools, networks and projects, which are read after the map is drawn.
+    private void startWhenRead(ObservableValue<ClusterImage> image) {
+        new AnimationTimer() {
+            private int frames;
+
+            @Override
+            public void handle(long now) {
+                if (image.getValue().pending().isEmpty() || ++frames > MOST) {
+                    stop();
+                    drawAll(image.getValue());
+                }
+            }
+        }.start();
+    }
+
+    private void drawAll(ClusterImage image) {
+        var shots = SHOTS.stream().filter(shot -> canDraw(shot, image)).toList();
+        SHOTS.stream()
+                .filter(shot -> !shots.contains(shot))
+                .forEach(shot ->
+                        IO.println(
+                                "Left out, since the cluster lacks its subject: " + shot.name()));
         for (var language : Language.values()) {
             steps.add(new Step(DRESSING, () -> shell.speak(language)));
-            for (var shot : SHOTS) {
+            for (var shot : shots) {
                 steps.add(new Step(DRESSING, () -> open(shot)));
                 steps.add(new Step(OPENING, () -> fill(shot)));
                 for (var button : shot.presses()) {
@@ -262,6 +319,10 @@ public final class Tour {
             @Override
             public void handle(long now) {
                 frames++;
+                // Each blink repaints a whole dialog, which on a slow computer fills every frame.
+                if (front().getFocusOwner() instanceof TextInputControl input) {
+                    input.setStyle(WITHOUT_CARET);
+                }
                 if (frames >= step.frames() && (frames > MOST || !isReading())) {
                     stop();
                     step.run().run();
@@ -282,6 +343,8 @@ public final class Tour {
     private void open(Shot shot) {
         otherWindow().ifPresent(Window::hide);
         shell.dialog().set(Optional.empty());
+        cancelDrag();
+        shell.look().show(Theme.LIGHT); // a dragged card keeps the theme in which it was picked up
         shell.views().show(shot.view());
         if (shot.selected() instanceof Entity.Console) {
             shell.selection().clear();
@@ -327,7 +390,30 @@ public final class Tour {
         switch (control) {
             case ButtonBase button -> button.fire();
             case TableView<?> table -> table.getSelectionModel().selectFirst();
+            case Node card when id.startsWith("#card-") -> holdOverTray(card);
             default -> control.fireEvent(new ActionEvent());
+        }
+    }
+
+    private void holdOverTray(Node card) {
+        var tray = scene.lookup("#maintenance-tray");
+        MouseInput.fire(card, MouseEvent.MOUSE_PRESSED, 60, 20);
+        MouseInput.fire(tray, MouseEvent.MOUSE_DRAGGED, tray.getLayoutBounds().getCenterX(), 20);
+    }
+
+    private void cancelDrag() {
+        if (scene.lookup(".drag-picture") != null) {
+            scene.getRoot()
+                    .fireEvent(
+                            new KeyEvent(
+                                    KeyEvent.KEY_PRESSED,
+                                    "",
+                                    "",
+                                    KeyCode.ESCAPE,
+                                    false,
+                                    false,
+                                    false,
+                                    false));
         }
     }
 

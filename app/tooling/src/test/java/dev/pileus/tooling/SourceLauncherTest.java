@@ -14,7 +14,7 @@ class SourceLauncherTest {
     private static final String SCRIPT =
             """
             . ../../pileus help >/dev/null
-            for step in need_jdk need_drawing want_containers satisfy build_if_changed start_sandbox
+            for step in need_jdk need_drawing want_containers satisfy build_if_changed engine
             do eval "$step() { :; }"; done
             has_display() { false; }
             build_tooling() { printf 'built '; }
@@ -26,7 +26,7 @@ class SourceLauncherTest {
     @CsvSource({
         "--connect lab --tour out, built Tour out --connect lab",
         "--tour=out --connect=lab, built Tour out --connect lab",
-        "--measure --connect lab, built Measurement --no-slider --connect lab",
+        "--measure --connect lab, built Measurement --any-cluster --connect lab",
         "--sandbox --tour out, built Tour out --socket-from-stdin",
         "--connect lab --shot a.png, ConsoleMain --connect lab --shot a.png"
     })

@@ -1,0 +1,36 @@
+package dev.pileus.tooling;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+
+/// A temporary copy of the console's connections, key and settings, without history or saved runs.
+/// A tour changes the production mark, the language and the theme, which must not reach the user's.
+record ScratchConfiguration(Path directory) implements AutoCloseable {
+    /// Copies the files of a configuration directory, which need not exist.
+    static ScratchConfiguration copyOf(Path original) throws IOException {
+        var copy = Files.createTempDirectory("pileus-configuration");
+        if (Files.isDirectory(original)) {
+            try (var files = Files.list(original)) {
+                for (var file : files.filter(Files::isRegularFile).toList()) {
+                    Files.copy(file, copy.resolve(file.getFileName()));
+                }
+            }
+        }
+        return new ScratchConfiguration(copy);
+    }
+
+    /// Deletes the copy.
+    @Override
+    public void close() {
+        try (var files = Files.walk(directory)) {
+            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException undeletable) {
+            throw new UncheckedIOException(undeletable);
+        }
+    }
+}
