@@ -195,7 +195,17 @@ final class LoadWatch {
     }
 
     private MemberLoad load(String name) {
-        var state = state(name);
+        Optional<MemberState> state;
+        try {
+            state = state(name);
+        } catch (TroubleException slow) {
+            var image = board.image();
+            if (image.definitions().pools().stream().noneMatch(image.capabilities()::isShared)) {
+                throw slow;
+            }
+            // The state includes the usage of each pool, and so waits for a slow or hung Ceph.
+            return ofHardware(resources(name, true), Map.of());
+        }
         var load =
                 state.isEmpty()
                         ? ofHardware(resources(name, true), pools(name))

@@ -2,6 +2,8 @@ package dev.pileus.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,19 @@ class FreshImageTest {
         assertThat(source.count("ping m1")).isOne();
         assertThat(source.count("ping m2")).isEqualTo(2);
         assertThat(image.member("m2").orElseThrow().reachability().hasFailed()).isTrue();
+    }
+
+    @Test
+    void aSlowCephDoesNotHideThatAMemberAnswers() throws InterruptedException {
+        source.members = List.of(Images.member("m1"));
+        source.pools =
+                Scene.of(Software.INCUS_NEWEST, "m1")
+                        .pool("remote", "ceph")
+                        .image()
+                        .definitions()
+                        .pools();
+        source.broken.put("state m1", new Trouble.NoAnswer("timeout"));
+        assertThat(read().members().getFirst().load()).isPresent();
     }
 
     @Test
