@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.model.health.internal.CheckId;
+import dev.pileus.model.services.internal.HostServices;
 import java.util.List;
 
 /// Lists the health checks in the order of their reference page. A check keeps no state.
@@ -33,7 +34,19 @@ final class CheckRegistry {
                     released(CheckCode.BACKUP_PINS, new BackupPinsCheck()),
                     released(CheckCode.PRIVILEGED, new PrivilegedCheck()),
                     released(CheckCode.METRICS_OPEN, new MetricsOpenCheck()),
-                    released(CheckCode.CEPH_HEALTH, new CephHealthCheck()));
+                    released(CheckCode.CEPH_HEALTH, new CephHealthCheck()),
+                    new Entry(
+                            new CheckId("CEPH_HOSTS", CheckCode.CEPH_HEALTH),
+                            new HostServiceCheck(HostServices.CEPH)),
+                    new Entry(
+                            new CheckId("OVN_DATABASES", CheckCode.CEPH_HEALTH),
+                            new HostServiceCheck(HostServices.OVN_DATABASES)),
+                    new Entry(
+                            new CheckId("OVN_GATEWAYS", CheckCode.CEPH_HEALTH),
+                            new OvnGatewayCheck()),
+                    new Entry(
+                            new CheckId("OTHER_SERVICES", CheckCode.CEPH_HEALTH),
+                            new HostServiceCheck(HostServices.OTHER)));
 
     record Entry(CheckId id, HealthCheck check) {}
 

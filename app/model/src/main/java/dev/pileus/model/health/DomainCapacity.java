@@ -3,7 +3,9 @@ package dev.pileus.model.health;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.internal.ServiceDoubts;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The memory and CPU usage of a failure domain, and the effect of its loss on the quorum and the
 /// instances.
@@ -92,16 +95,25 @@ public record DomainCapacity(
                                 Phrase.of(
                                         "health.room.quorumUnknown",
                                         DoubtTexts.of(Doubt.aboutQuorum(image))))
-                        : withHostServices(estimate.without(Set.copyOf(names)), image),
+                        : withHostServices(estimate.without(Set.copyOf(names)), image, names),
                 members.stream().anyMatch(MemberImage::hasManagedCeph));
     }
 
     /// Makes a fit unknown if the instances may lose their storage or network with the domain.
-    private static Headroom withHostServices(Headroom room, ClusterImage image) {
-        var doubts = HostService.doubts(image);
-        return room instanceof Headroom.Fits && !doubts.isEmpty()
+    private static Headroom withHostServices(
+            Headroom room, ClusterImage image, List<String> names) {
+        var objections = HostServices.objections(image, names);
+        objections.remove(HostServices.MANAGED_CEPH);
+        var reasons =
+                Stream.concat(
+                                objections.values().stream().map(ServiceAnswer::ground),
+                                ServiceDoubts.unread(image).stream().map(DoubtTexts::of))
+                        .toList();
+        return room instanceof Headroom.Fits && !reasons.isEmpty()
                 ? new Headroom.Unknown(
-                        new Phrase.Joined(" ", List.of(room.detail(), DoubtTexts.of(doubts))))
+                        new Phrase.Joined(
+                                " ",
+                                Stream.concat(Stream.of(room.detail()), reasons.stream()).toList()))
                 : room;
     }
 

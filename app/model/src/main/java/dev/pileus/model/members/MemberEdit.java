@@ -3,8 +3,13 @@ package dev.pileus.model.members;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
+import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -68,7 +73,15 @@ public record MemberEdit(
         var effect = roles.effect().stream().toList();
         return roles.isRefused()
                 ? new MemberEdit(changes, commands, undoes, List.of(), effect)
-                : new MemberEdit(changes, commands, undoes, effect, List.of());
+                : new MemberEdit(
+                        changes,
+                        commands,
+                        undoes,
+                        Stream.concat(
+                                        effect.stream(),
+                                        UplinkGateways.effectOf(image, roles.wanted()).stream())
+                                .toList(),
+                        List.of());
     }
 
     /// The change of one member. Only the differences are applied, which preserves concurrent

@@ -3,7 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
@@ -122,8 +122,7 @@ public record FailureImpact(
                                 ? Doubt.aboutQuorum(image)
                                 : List.of());
         doubts.addAll(Doubt.aboutInstances(image, there));
-        doubts.addAll(HostService.doubts(image));
-        Doubt.aboutCeph(image, members).ifPresent(doubts::addFirst);
+        doubts.addAll(0, ServiceDoubts.about(image, members));
         return new FailureImpact(
                 votes,
                 before,

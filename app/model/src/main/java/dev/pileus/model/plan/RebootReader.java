@@ -5,13 +5,18 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
-import dev.pileus.model.plan.internal.HostService;
-import dev.pileus.model.plan.internal.RollingLock;
+import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.plan.internal.MemberVerdict.Aspect;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.plan.internal.ServiceDoubts;
+import dev.pileus.model.plan.internal.start.StartRisk;
+import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,81 +27,99 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
     /// Assesses a reboot without assuming that the member hands over its voter role: a reboot needs
     /// no evacuation, and a shutdown hands over only if there are several voters and it has the
     /// time.
-    static SafeToReboot read(ClusterImage image, String name) {
+    static MemberVerdict read(ClusterImage image, String name) {
         var reader = new RebootReader(image, name, QuorumReader.forecast(image, name, false));
-        var unread = image.member(name).isEmpty() ? Doubt.aboutMemberList(image) : List.<Doubt>of();
-        if (!unread.isEmpty()) {
-            return reader.answer(Answer.UNKNOWN, List.of(new Ground.Uncertain(unread)));
-        }
-        return image.member(name)
-                .filter(member -> !member.isSilent())
-                .map(reader::read)
-                .orElseGet(() -> reader.answer(Answer.NO, List.of(new Ground.MemberOffline())));
+        var member = image.member(name).filter(one -> !one.isSilent());
+        var unlisted =
+                image.member(name).isEmpty() ? Doubt.aboutMemberList(image) : List.<Doubt>of();
+        var absent =
+                unlisted.isEmpty()
+                        ? Aspect.of(Answer.NO, new Ground.MemberOffline())
+                        : unknown(unlisted);
+        var unread = new ArrayList<>(ServiceDoubts.unread(image));
+        // The profiles hold the lock of a rolling maintenance.
+        Doubt.about(image, Part.PROFILES).ifPresent(unread::add);
+        return new MemberVerdict(
+                name,
+                reader.quorum(),
+                member.map(reader::database).orElse(absent),
+                member.map(reader::instances).orElse(absent),
+                OwnWork.of(image).headline(),
+                reader.rivals(),
+                HostServices.without(image, List.of(name)),
+                member.isPresent() ? unread : List.of());
     }
 
-    private SafeToReboot read(MemberImage member) {
+    private static Aspect unknown(List<Doubt> doubts) {
+        return Aspect.of(
+                Answer.UNKNOWN,
+                doubts.isEmpty() ? new Ground.QuorumUnknown() : new Ground.Uncertain(doubts));
+    }
+
+    private Aspect database(MemberImage member) {
         boolean alone = image.members().size() == 1;
         var down = QuorumReader.without(image, Set.of(name));
         if (!alone && down.state() == Quorum.State.LOST) {
-            return answer(Answer.NO, List.of(new Ground.QuorumWouldBeLost()));
+            return Aspect.of(Answer.NO, new Ground.QuorumWouldBeLost());
         }
-        var doubts = doubts(member, alone || down.holds());
-        if (!doubts.isEmpty() || !(alone || down.holds())) {
-            return answer(
-                    Answer.UNKNOWN,
-                    List.of(
-                            doubts.isEmpty()
-                                    ? new Ground.QuorumUnknown()
-                                    : new Ground.Uncertain(doubts)));
+        // Doubts about single voters do not matter while the quorum is known to hold.
+        boolean holds = alone || down.holds();
+        var doubts =
+                Stream.concat(
+                                Doubt.about(member).stream(),
+                                (holds ? Doubt.aboutMemberList(image) : Doubt.aboutQuorum(image))
+                                        .stream())
+                        .distinct()
+                        .toList();
+        if (!holds || !doubts.isEmpty()) {
+            return unknown(doubts);
         }
-        var grounds =
-                new ArrayList<>(
-                        alone ? List.<Ground>of(new Ground.OnlyMember()) : sideEffects(down));
-        if (Underway.on(image, member)) {
-            grounds.add(new Ground.Underway());
-            return answer(Answer.WAIT, grounds);
-        }
-        var work = Underway.operations(image, name);
-        if (!work.isEmpty()) {
-            work.forEach(one -> grounds.add(new Ground.RunningOperation(one.description())));
-            return answer(Answer.WAIT, grounds);
-        }
-        var answer = instances(grounds);
-        if (answer == Answer.NO) {
-            return answer(answer, grounds);
-        }
-        if (RollingLock.in(image).isPresent()) {
-            grounds.addFirst(RollingLock.GROUND);
-            return answer(Answer.WAIT, grounds);
-        }
-        var unasked = new ArrayList<>(HostService.doubts(image));
-        Doubt.aboutCeph(image, List.of(name)).ifPresent(unasked::addFirst);
-        // The profiles hold the lock of a rolling maintenance.
-        Doubt.about(image, Part.PROFILES)
-                .filter(Doubt.Unread.class::isInstance)
-                .ifPresent(unasked::add);
-        if (unasked.isEmpty()) {
-            return answer(answer, grounds);
-        }
-        grounds.addFirst(new Ground.Uncertain(unasked));
-        return answer(Answer.UNKNOWN, grounds);
+        return alone
+                ? Aspect.of(Answer.NOW, new Ground.OnlyMember())
+                : new Aspect(Answer.NOW, sideEffects(down));
     }
 
-    /// Returns the missing or contradictory data that prevents assessing a member's reboot.
-    ///
-    /// @param quorumHolds whether the quorum is known to hold, so that doubts about single voters
-    ///   do not matter
-    private List<Doubt> doubts(MemberImage member, boolean quorumHolds) {
-        var instances = Underway.on(image, member) ? List.<Instance>of() : image.instancesOn(name);
-        return Stream.of(
-                        Doubt.about(member).stream(),
-                        (quorumHolds ? Doubt.aboutMemberList(image) : Doubt.aboutQuorum(image))
-                                .stream(),
-                        Doubt.aboutInstances(image, instances).stream(),
-                        Doubt.about(image, Part.OPERATIONS).stream())
-                .flatMap(each -> each)
-                .distinct()
-                .toList();
+    /// Returns the other members in maintenance that still run, if the database or a service is not
+    /// known to work without all of them and this one.
+    private List<String> rivals() {
+        var others =
+                image.members().stream()
+                        .filter(one -> one.condition().inMaintenance() && !one.isSilent())
+                        .map(MemberImage::name)
+                        .filter(one -> !one.equals(name))
+                        .toList();
+        var all = new HashSet<>(others);
+        all.add(name);
+        return others.isEmpty()
+                        || (QuorumReader.without(image, all).holds()
+                                && HostServices.objections(image, all).isEmpty())
+                ? List.of()
+                : others;
+    }
+
+    private Aspect instances(MemberImage member) {
+        boolean underway = Underway.on(image, member);
+        var doubts =
+                Stream.of(
+                                Doubt.about(member).stream(),
+                                Doubt.aboutMemberList(image).stream(),
+                                Doubt.aboutInstances(
+                                        image, underway ? List.of() : image.instancesOn(name))
+                                        .stream(),
+                                Doubt.about(image, Part.OPERATIONS).stream())
+                        .flatMap(each -> each)
+                        .distinct()
+                        .toList();
+        if (!doubts.isEmpty()) {
+            return unknown(doubts);
+        }
+        if (underway) {
+            return Aspect.of(Answer.WAIT, new Ground.Underway());
+        }
+        var grounds = new ArrayList<Ground>();
+        Underway.operations(image, name)
+                .forEach(one -> grounds.add(new Ground.RunningOperation(one.description())));
+        return new Aspect(grounds.isEmpty() ? evacuation(grounds) : Answer.WAIT, grounds);
     }
 
     private List<Ground> sideEffects(Quorum down) {
@@ -110,7 +133,7 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         return grounds;
     }
 
-    private Answer instances(List<Ground> grounds) {
+    private Answer evacuation(List<Ground> grounds) {
         int running = (int) image.instancesOn(name).stream().filter(Instance::isUp).count();
         if (running == 0) {
             return Answer.NOW;
@@ -120,6 +143,10 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         if (!plan.canRun()) {
             grounds.add(new Ground.CannotBeEvacuated(plan.obstacles()));
             return Answer.NO;
+        }
+        var risks = StartRisk.in(plan);
+        if (!risks.isEmpty()) {
+            grounds.add(new Ground.Uncertain(risks.stream().map(StartRisk::doubt).toList()));
         }
         var staying = which(plan, UserImpact.LEFT_RUNNING);
         var failing = which(plan, UserImpact.STOPPED_BY_FAILURE);
@@ -141,7 +168,31 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         if (!stopped.isEmpty()) {
             grounds.add(new Ground.StoppedMeanwhile(stopped));
         }
-        return Answer.AFTER_EVACUATION;
+        if (risks.stream().anyMatch(StartRisk::isCertain)) {
+            return Answer.NO;
+        }
+        var grouped = new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP);
+        var unplaced =
+                plan.instances().stream()
+                        .filter(one -> one.destination().equals(grouped))
+                        .map(InstanceForecast::key)
+                        .toList();
+        if (!unplaced.isEmpty()) {
+            var cause =
+                    new StartRisk.Cause(
+                            StartRisk.Likelihood.POSSIBLE,
+                            StartRisk.Stage.COPY,
+                            "services.placementGroup",
+                            "");
+            var others =
+                    image.members().stream()
+                            .map(MemberImage::name)
+                            .filter(one -> !one.equals(name))
+                            .toList();
+            grounds.add(
+                    new Ground.Uncertain(List.of(new StartRisk(cause, unplaced, others).doubt())));
+        }
+        return risks.isEmpty() && unplaced.isEmpty() ? Answer.AFTER_EVACUATION : Answer.UNKNOWN;
     }
 
     private static List<InstanceKey> which(EvacuationPlan plan, UserImpact meanwhile) {
@@ -151,9 +202,5 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
                 .map(InstanceForecast::key)
                 .forEach(which::add);
         return which;
-    }
-
-    private SafeToReboot answer(Answer answer, List<Ground> grounds) {
-        return new SafeToReboot(answer, grounds, quorum);
     }
 }

@@ -4,6 +4,7 @@ import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
+import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -95,6 +96,11 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
 
     /// Assesses a reboot of the named member. The answer is `NO` if it is silent or not a member.
     public static SafeToReboot of(ClusterImage image, String member) {
+        return verdict(image, member).released();
+    }
+
+    /// Returns the verdict with the answer of each service. Not API.
+    public static MemberVerdict verdict(ClusterImage image, String member) {
         return RebootReader.read(image, member);
     }
 }

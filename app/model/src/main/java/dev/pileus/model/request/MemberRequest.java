@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberRemoval;
@@ -7,7 +8,6 @@ import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
-import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -33,8 +33,13 @@ public sealed interface MemberRequest extends ChangeRequest {
                     EvacuationPlan.of(image, member, mode, context.remote()),
                     context.commands(image),
                     "",
-                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent()
-                            || HostService.inUse(image).contains(HostService.CEPH));
+                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent());
+        }
+
+        @Override
+        public PlannedChange plan(ClusterImage image, PlanningContext context) {
+            return HostServicePlan.evacuation(
+                    MemberRequest.super.plan(image, context), image, member);
         }
 
         @Override
@@ -72,6 +77,11 @@ public sealed interface MemberRequest extends ChangeRequest {
         @Override
         public Entity subject() {
             return new Entity.Member(member);
+        }
+
+        @Override
+        public PlannedChange plan(ClusterImage image, PlanningContext context) {
+            return HostServicePlan.removal(MemberRequest.super.plan(image, context), image, member);
         }
 
         @Override

@@ -25,10 +25,12 @@ import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Reachability.Probe;
+import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -56,6 +58,7 @@ final class ApiClusterAccess implements ClusterAccess {
     private final PlanRunner runner;
     private final WorkEvents events;
     private final RunStore store;
+    private final HostInquiry hosts;
     private final InstantSource time;
     private final Supplier<ClusterImage> watched;
 
@@ -75,18 +78,16 @@ final class ApiClusterAccess implements ClusterAccess {
         runner = new PlanRunner(api, connection::mark);
         events = connection.workEvents();
         this.store = store;
+        hosts = new SavedHosts(connection, store, time);
         this.time = time;
     }
 
     @Override
     public RunSurvey survey() {
         try {
-
+            var read = OwnWork.withoutRun(FreshImage.read(api, HealthChecks.PARTS, PROBE, time));
             var image =
-                    EarlierSilence.addTo(
-                            OwnWork.withoutRun(
-                                    FreshImage.read(api, HealthChecks.PARTS, PROBE, time)),
-                            watched.get());
+                    Observations.add(EarlierSilence.addTo(read, watched.get()), hosts.statements());
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {

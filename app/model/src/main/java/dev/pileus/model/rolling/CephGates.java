@@ -1,20 +1,17 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudException;
-import dev.pileus.cloud.Notice;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.services.internal.ManagedCephService;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,26 +37,14 @@ record CephGates(RunContext context) {
     }
 
     private Gate stopGate(ClusterImage image, CephStatus status, List<String> down) {
-        var names = image.members().stream().map(MemberImage::name).toList();
-        List<Notice> obstacles =
-                down.stream()
-                        .flatMap(name -> status.obstacleToNaming(name, names).stream())
-                        .toList();
-        try {
-            if (obstacles.isEmpty()) {
-                obstacles = ask(image, ceph -> ceph.obstaclesToStop(down));
-            }
-        } catch (CloudException e) {
-            return unasked(NoticeWords.of(e.notice()));
-        }
-        return obstacles.isEmpty()
-                ? Gate.passed(Gate.Kind.CEPH, Phrase.of("rollingrun.gate.ceph", Names.of(down)))
-                : Gate.open(
-                        Gate.Kind.CEPH,
-                        Phrase.of(
-                                "rollingrun.gate.ceph.needs",
-                                Names.of(down),
-                                NoticeWords.of(obstacles)));
+        var answer =
+                ManagedCephService.ask(image, down, context.cluster().cephServices(), _ -> status);
+        return new Gate(
+                Gate.Kind.CEPH,
+                answer.isYes()
+                        ? Gate.State.PASSED
+                        : answer.isNo() ? Gate.State.OPEN : Gate.State.UNKNOWN,
+                answer.ground());
     }
 
     /// Sets Ceph's `noout` flag for the members if all preconditions hold. A failure to set it is
@@ -169,23 +154,13 @@ record CephGates(RunContext context) {
                 .guarded(
                         context.production(),
                         () ->
-                                ask(
+                                ManagedCephService.call(
                                         image,
+                                        context.cluster().cephServices(),
                                         ceph -> {
                                             ceph.setNoout(member, noout);
                                             return noout;
                                         }));
-    }
-
-    private <T> T ask(ClusterImage image, Function<CephAdmin, T> question) {
-        var members =
-                image.members().stream()
-                        .sorted(Comparator.comparing(MemberImage::isSilent))
-                        .map(MemberImage::member)
-                        .toList();
-        try (var host = context.cluster().cephServices().openAny(members)) {
-            return question.apply(host.cephAdmin());
-        }
     }
 
     /// Returns the given members that take part in the Pileus-managed Ceph cluster.

@@ -1,62 +1,121 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.internal.ServiceDoubts;
+import dev.pileus.model.services.internal.HostService;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
-import java.util.EnumMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
-/// Checks that every [HostService] in use can do without the members of a turn. Ceph is asked on
-/// their hosts, and its refusal cannot be overruled. For what cannot be asked, the administrator
-/// confirms each member.
-record HostServiceGate(RunState run, HostRunner hosts) {
+/// Checks with every [HostService] that the members of a turn may go down, and that it has
+/// recovered afterwards. A no cannot be overruled; the administrator can accept an unknown answer
+/// or an interruption, for one turn.
+record HostServiceGate(RunContext context) {
     /// Adds its preconditions once all others hold, so that the answers are recent. Blocks.
     Gates mayStop(Gates gates, List<String> turn) {
-        var image = gates.survey().image();
-        var doubts = HostService.doubts(image);
-        if (doubts.isEmpty() || !gates.allPassed()) {
-            return gates;
-        }
-        var unread = doubts.stream().filter(doubt -> HostService.of(doubt).isEmpty()).toList();
-        if (!unread.isEmpty()) {
-            gates.add(Gate.unknown(Gate.Kind.CLUSTER, DoubtTexts.of(unread)));
-            return gates;
-        }
-        var unasked = new EnumMap<HostService, Phrase>(HostService.class);
-        HostService.inUse(image).forEach(service -> unasked.put(service, service.text()));
-        if (unasked.containsKey(HostService.CEPH)
-                && turn.size() == 1
-                && !run.request().isByHand(turn.getFirst())) {
-            askCeph(gates, run.member(turn.getFirst()).orElseThrow(), unasked);
-        }
-        var keys =
-                unasked.keySet().stream()
-                        .flatMap(service -> turn.stream().map(name -> service + " without " + name))
-                        .collect(Collectors.toSet());
-        if (gates.allPassed() && !keys.stream().allMatch(gates.baseline()::accepts)) {
-            var why = new Phrase.Joined(" ", List.copyOf(unasked.values()));
-            gates.ask(Phrase.of("status.service.confirm", Names.of(turn), why), keys);
+        var away = new TreeSet<>(TurnOrder.unproven(context.run().members()));
+        away.addAll(turn);
+        var questions = new LinkedHashMap<String, Phrase>();
+        answers(gates, turn, away)
+                .forEach((service, answer) -> {
+                    switch (answer.state()) {
+                        case YES -> gates.add(Gate.passed(kind(service), answer.ground()));
+                        case NO -> gates.add(Gate.open(kind(service), answer.ground()));
+                        case UNKNOWN, INTERRUPTS ->
+                                questions.put(key(service, answer, turn), answer.ground());
+                    }
+                });
+        questions.keySet().removeIf(gates.baseline()::accepts);
+        if (gates.allPassed() && !questions.isEmpty()) {
+            gates.ask(
+                    Phrase.of(
+                            "services.confirm",
+                            Names.of(turn),
+                            new Phrase.Joined(" ", List.copyOf(questions.values()))),
+                    questions.keySet());
         }
         return gates;
     }
 
-    /// Removes Ceph from `unasked` if its answer suffices. It does not while another member may
-    /// still reboot, or if it covers only some pools.
-    private void askCeph(Gates gates, MemberRun member, Map<HostService, Phrase> unasked) {
-        var gate =
-                new CephQuestion(member.name(), script -> hosts.run(run.request(), member, script))
-                        .ask();
-        if (gate.state() == Gate.State.UNKNOWN) {
-            unasked.put(
-                    HostService.CEPH,
-                    new Phrase.Joined(" ", List.of(HostService.CEPH.text(), gate.text())));
-        } else if (!gate.isPassed()
-                || (HostService.usesOnlyDefaultCeph(gates.survey().image())
-                        && TurnOrder.unproven(run.members()).isEmpty())) {
-            gates.add(gate);
-            unasked.remove(HostService.CEPH);
+    /// Adds the precondition that each service that answered before the turn answers again, and
+    /// reports nothing from which it has yet to recover. Blocks.
+    void recovered(Gates gates, List<String> turn) {
+        answers(gates, turn, turn)
+                .forEach((service, answer) -> {
+                    var open = new LinkedHashMap<String, Phrase>();
+                    answer.faults().stream()
+                            .filter(ServiceAnswer.Fault::awaited)
+                            .forEach(fault ->
+                                    open.put(
+                                            service.id() + " " + fault.key() + " after " + turn,
+                                            fault.text()));
+                    if (answer.state() == ServiceAnswer.State.UNKNOWN) {
+                        open.put(key(service, answer, turn), answer.ground());
+                    }
+                    open.keySet().removeIf(gates.baseline()::accepts);
+                    if (!open.isEmpty()) {
+                        gates.add(
+                                Gate.open(
+                                        kind(service),
+                                        Phrase.of(
+                                                "services.recovering",
+                                                service.title(),
+                                                new Phrase.Joined(
+                                                        " ",
+                                                        open.values().stream().limit(3).toList()))),
+                                open.keySet());
+                    }
+                });
+    }
+
+    /// Asks all services but the Ceph that Pileus has set up, which [CephGates] asks.
+    private Map<HostService, ServiceAnswer> answers(
+            Gates gates, List<String> turn, Collection<String> away) {
+        var image = gates.survey().image();
+        var unread = ServiceDoubts.unread(image);
+        if (gates.allPassed() && !unread.isEmpty()) {
+            gates.add(Gate.unknown(Gate.Kind.CLUSTER, DoubtTexts.of(unread)));
         }
+        if (!gates.allPassed()) {
+            return Map.of();
+        }
+        var run = context.run();
+        var waived =
+                run.members().stream()
+                        .filter(one ->
+                                one.is(MemberRun.Step.CHECK, MemberRun.StepState.Status.SKIPPED))
+                        .toList();
+        var hosts =
+                new MemberHosts(
+                        context.hosts(),
+                        run.request(),
+                        image,
+                        Names.ofMembers(waived),
+                        context.cluster()::cephServices);
+        var answers =
+                HostServices.without(
+                        Observations.add(
+                                image,
+                                hosts.ask(
+                                        turn,
+                                        service -> !service.equals(HostServices.MANAGED_CEPH),
+                                        context.time())),
+                        away);
+        answers.remove(HostServices.MANAGED_CEPH);
+        return answers;
+    }
+
+    private static String key(HostService service, ServiceAnswer answer, List<String> turn) {
+        return service.id() + " " + answer.state() + " without " + turn;
+    }
+
+    private static Gate.Kind kind(HostService service) {
+        return service.equals(HostServices.CEPH) ? Gate.Kind.CEPH : Gate.Kind.HEALTH;
     }
 }

@@ -1,13 +1,13 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.rolling.RunState.Phase;
-import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -15,11 +15,14 @@ import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Builds the cautions and notes of a rolling maintenance plan that concern the whole run.
 ///
 /// @param socketMember the member whose unix socket the console uses; empty if it uses none
 record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {
+    /// The most members whose services are previewed; the run asks about each in its turn.
+    private static final int SAMPLE = 100;
 
     List<Remark> cautions(List<RollingPlan.Turn> turns) {
         var job = request.job();
@@ -41,10 +44,30 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         if (job.reboots()) {
             reboots(texts);
         }
-        var unasked = HostService.doubts(image);
-        if (!unasked.isEmpty()) {
-            var why = DoubtTexts.of(unasked);
-            texts.add(turns.isEmpty() ? why : Phrase.of("status.service.run", why));
+        var services =
+                request.members().stream()
+                        .limit(SAMPLE)
+                        .flatMap(member ->
+                                HostServices.objections(image, List.of(member)).entrySet().stream())
+                        .filter(one ->
+                                !turns.isEmpty() && !one.getKey().equals(HostServices.MANAGED_CEPH))
+                        .toList();
+        services.stream()
+                .map(Map.Entry::getValue)
+                .filter(ServiceAnswer::isNo)
+                .map(ServiceAnswer::ground)
+                .distinct()
+                .forEach(texts::add);
+        if (!services.isEmpty()) {
+            texts.add(
+                    Phrase.of(
+                            "services.plan.run",
+                            new Phrase.Joined(
+                                    ", ",
+                                    services.stream()
+                                            .map(one -> one.getKey().title())
+                                            .distinct()
+                                            .toList())));
         }
         if (request.members().contains(socketMember)) {
             texts.add(Phrase.of("rollingrun.caution.socket", socketMember));

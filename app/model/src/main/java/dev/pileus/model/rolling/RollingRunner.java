@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subscription;
 import dev.pileus.model.text.Language;
@@ -60,6 +61,12 @@ public final class RollingRunner implements RollingControl {
         var store = RunStore.of(directory, connection);
         var cluster = new ApiClusterAccess(connection, store, time, watched);
         return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
+    }
+
+    /// Returns the saved settings of a connection's hosts, and the way to ask them. Not API.
+    public static HostInquiry hosts(
+            ClusterConnection connection, Path directory, InstantSource time) {
+        return new SavedHosts(connection, RunStore.of(directory, connection), time);
     }
 
     /// Thrown when a request to the runner is refused or fails. Nothing has changed then.

@@ -142,14 +142,14 @@ record RunContext(
         var gates =
                 new GateRules(gates(), run.members()).beforeAction(acting, Names.ofMembers(turn));
         ceph().mayStop(gates, Names.ofMembers(turn));
-        return ceph().setNoout(new HostServiceGate(run, hosts).mayStop(gates, acting), acting);
+        return ceph().setNoout(new HostServiceGate(this).mayStop(gates, acting), acting);
     }
 
     /// Adds the preconditions for members that are about to be evacuated, or to run a command
     /// without evacuation.
     Gates beforeTurn(Gates gates, List<String> turn) {
         ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
-        return new HostServiceGate(run(), hosts).mayStop(gates, turn);
+        return new HostServiceGate(this).mayStop(gates, turn);
     }
 
     CephGates ceph() {

@@ -82,6 +82,22 @@ final class RunStore {
         return folder.resolve(cluster + ".json");
     }
 
+    Path hostFile() {
+        return folder.resolveSibling("hosts").resolve(cluster + ".json");
+    }
+
+    /// Returns the request of the saved run. Unlike [#load], it leaves a damaged file where it is.
+    Optional<RollingRequest> lastRequest() {
+        try {
+            return RunFile.read(Files.readAllBytes(file()))
+                            instanceof RunFile.Content.Run(var state)
+                    ? Optional.of(state.request())
+                    : Optional.empty();
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
     Optional<RunState> load() {
         try {
             return switch (RunFile.read(Files.readAllBytes(file()))) {

@@ -1,7 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.health.Headroom;
-import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -93,14 +94,15 @@ record TurnOrder(
 
     /// Returns whether quorum and capacity let the members go down together. The console's own
     /// computer goes alone, since its reboot would cut off the commands to the others. At most one
-    /// Ceph member goes, since Ceph spreads replicas over members regardless of failure domains.
-    /// With a [HostService] in use, every member goes alone.
+    /// Ceph member goes, since Ceph spreads replicas over members regardless of failure domains. A
+    /// member goes alone if a service on its host has to be asked.
     private boolean mayGoTogether(List<String> turn) {
         var down = new HashSet<>(unproven);
         down.addAll(turn);
         return survey.quorumWithout(down).holds()
                 && turn.stream().noneMatch(this::isThisComputer)
-                && HostService.doubts(survey.image()).isEmpty()
+                && ServiceDoubts.about(survey.image(), turn).stream()
+                        .allMatch(Doubt.CephUnasked.class::isInstance)
                 && CephGates.marked(survey.image(), turn).size() <= 1
                 && (!CapacityRules.migrates(request) || headroom.apply(turn).fits());
     }

@@ -114,6 +114,7 @@ final class Turns implements AutoCloseable {
         }
         var gates = new GateRules(context.gates(), context.run().members()).settled(members);
         context.ceph().settled(gates, names);
+        new HostServiceGate(context).recovered(gates, names);
         if (!gates.allPassed()) {
             calmSince = Optional.empty();
             return context.passes(gates, names, Step.SETTLE);

@@ -1,7 +1,8 @@
 package dev.pileus.model.status;
 
 import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.internal.HostService;
+import dev.pileus.model.plan.internal.ServiceDoubts;
+import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -34,8 +35,9 @@ public final class DoubtTexts {
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
             case Doubt.Unread(var part) ->
-                    HostService.of(doubt)
-                            .map(HostService::text)
+                    ServiceDoubts.service(doubt)
+                            .map(service -> Phrase.of("services.unconfirmed", service.title()))
+                            .or(() -> StartRisk.of(doubt).map(risk -> risk.remark().sentences()))
                             .orElseGet(() -> Phrase.of("status.doubt.unread", name(part.part())));
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));

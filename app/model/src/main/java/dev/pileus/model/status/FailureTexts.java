@@ -3,8 +3,8 @@ package dev.pileus.model.status;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -93,7 +93,11 @@ public final class FailureTexts {
 
     private static boolean hidesInstances(Doubt doubt) {
         return doubt instanceof Doubt.Restricted
-                || doubt instanceof Doubt.Pending
-                || (doubt instanceof Doubt.Unread && HostService.of(doubt).isEmpty());
+                || (doubt instanceof Doubt.Pending(var part) && holdsInstances(part))
+                || (doubt instanceof Doubt.Unread(var unread) && holdsInstances(unread.part()));
+    }
+
+    private static boolean holdsInstances(UnreadPart.Part part) {
+        return part != UnreadPart.Part.POOLS && part != UnreadPart.Part.NETWORKS;
     }
 }

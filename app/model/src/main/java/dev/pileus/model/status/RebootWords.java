@@ -4,7 +4,7 @@ import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
-import dev.pileus.model.plan.internal.RollingLock;
+import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -69,7 +69,7 @@ public final class RebootWords {
         return switch (ground) {
             case Ground.RunningInstances(int count) ->
                     Phrase.of("inspector.reboot.instances", count);
-            case Ground.RunningOperation _ when ground.equals(RollingLock.GROUND) ->
+            case Ground.RunningOperation _ when ground.equals(MemberVerdict.RUN) ->
                     Phrase.of("status.reboot.rolling");
             case Ground.RunningOperation(String description) ->
                     Phrase.of("inspector.reboot.operation", description);

@@ -3,12 +3,15 @@ package dev.pileus.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.plan.SafeToReboot.Answer;
-import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.rolling.RunMarker;
+import dev.pileus.model.services.internal.HostStatements;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.status.internal.VerdictRow;
+import dev.pileus.model.status.internal.WhatIf;
+import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -18,6 +21,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,12 +35,28 @@ class HostServiceTest {
         return SafeToReboot.of(scene.image(), "m4");
     }
 
+    private String rows() {
+        return VerdictRow.of(SafeToReboot.verdict(scene.image(), "m4")).stream()
+                .map(row -> messages.text(row.ground()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void votersInMaintenanceGoOneAtATime() {
+        scene.status("Evacuated", "m2", "m3")
+                .reach(Reachability.answers(Reachability.Probe.REQUEST), "m2", "m3");
+        var headline = VerdictRow.headline(SafeToReboot.verdict(scene.image(), "m3"));
+        assertThat(headline.tone()).isEqualTo(Tone.CAUTION);
+        assertThat(messages.text(headline.headline())).isEqualTo("Only one of m2, m3 at a time.");
+    }
+
     private void assertUnknown(String words) {
         assertThat(verdict().answer()).isEqualTo(Answer.UNKNOWN);
-        assertThat(RebootWords.grounds(verdict(), messages)).contains(words);
+        assertThat(rows()).contains(words);
         var impact = FailureImpact.of(scene.image(), List.of("m4"));
         assertThat(FailureTexts.tone(impact)).isEqualTo(Tone.CAUTION);
-        assertThat(messages.text(FailureTexts.of(impact))).contains(words);
+        assertThat(messages.text(WhatIf.of(scene.image(), List.of("m4"), impact).sentences()))
+                .contains(words);
     }
 
     @ParameterizedTest
@@ -44,8 +64,8 @@ class HostServiceTest {
         "ceph,Ceph may",
         "cephfs,Ceph may",
         "cephobject,Ceph may",
-        "linstor,A pool",
-        "future,A pool"
+        "linstor,cannot ask linstor",
+        "future,cannot ask future"
     })
     void aPoolThatIsNotLocalGivesUnknown(String driver, String words) {
         scene.pool("p", driver);
@@ -53,7 +73,7 @@ class HostServiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ovn,OVN was not asked", "future,A network"})
+    @CsvSource({"ovn,OVN was not asked", "future,cannot ask future"})
     void aNetworkThatIsNotLocalGivesUnknown(String type, String words) {
         scene.network("n", type);
         assertUnknown(words);
@@ -70,10 +90,10 @@ class HostServiceTest {
     void theStatementCoversOnlyItsPool() {
         scene.pool("local", "zfs")
                 .network("br", "bridge")
-                .pool("far", "ceph", Map.of(HostService.ELSEWHERE, "true"));
+                .pool("far", "ceph", Map.of(HostStatements.POOL_KEY, "true"));
         assertThat(verdict().answer()).isEqualTo(Answer.NOW);
         scene.pool("near", "ceph");
-        assertUnknown("user.pileus.elsewhere=true");
+        assertUnknown("Ceph may");
     }
 
     @Test
@@ -89,9 +109,9 @@ class HostServiceTest {
         var plan =
                 new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
                         .plan(scene.pool("p", "ceph").image(), PlanningContext.of(""));
-        assertThat(plan.verdicts())
+        assertThat(plan.cautions())
                 .extracting(Remark::headline)
-                .contains(Phrase.of("plan.result.ceph", "m4"));
+                .contains(Phrase.of("services.plan.keepOn", "m4"));
     }
 
     @Test

@@ -3,11 +3,12 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.internal.HostService;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.services.internal.RecordedHosts;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ class HostServiceGateTest {
         var console =
                 new FakeConsole(
                         cluster, request.with(Pace.BY_FAILURE_DOMAIN).with(EvacuationMode.STOP));
-        assertThat(console.reason()).contains("can do without m4 now", "Ceph may run");
+        assertThat(console.reason()).contains("can do without m4 now", "Ceph could not be asked");
         assertThat(cluster.done(Step.EVACUATE)).isEmpty();
 
         console.answer(Choice.APPROVE);
@@ -40,30 +41,33 @@ class HostServiceGateTest {
         assertThat(cluster.done(Step.REBOOT)).containsExactly("m4", "m5");
     }
 
-    /// Answers as Ceph 16.2.15 was recorded to, with other host names.
     private void ceph(BooleanSupplier degraded) {
         cluster.extras = scene -> scene.pool("remote", "ceph");
-        var nodes =
-                """
-                {"mon":{"m1":["a"]},"osd":{"m1":[0],"m4":[1],"m5":[2]},"mds":{"m1":["a"]},"mgr":{"m1":["a"]}}\
-                """;
-        var busy =
-                "Error EBUSY: unsafe to stop osd(s) at this time (25 PGs are or would become offline)";
         cluster.scripts =
                 (host, script) -> {
-                    if (script.contains("node ls")) {
-                        return reply(0, host, nodes);
+                    if (script.contains("ok-to-stop")) {
+                        assertThat(script)
+                                .containsPattern("osd ok-to-stop '?" + (host.equals("m4") ? 1 : 2));
                     }
-                    assertThat(script)
-                            .containsPattern("osd ok-to-stop '?" + (host.equals("m4") ? 1 : 2));
-                    return degraded.getAsBoolean() ? reply(16, host, busy) : reply(0, host, "");
+                    return new HostRunner.Reply.Fine(
+                            RecordedHosts.ceph(
+                                    host,
+                                    script,
+                                    RecordedHosts.HEALTHY,
+                                    degraded.getAsBoolean() ? 16 : 0));
                 };
     }
 
-    private static HostRunner.Reply reply(int code, String host, String said) {
-        return new HostRunner.Reply.Fine(
-                "Welcome\npileus-ceph %d %s.example\n%s\npileus-ceph end"
-                        .formatted(code, host, said));
+    @Test
+    void theLastGatewayGoesOnlyWithApproval() {
+        cluster.extras =
+                scene -> scene.network("n", "ovn").member("m4", "roles", List.of("ovn-chassis"));
+        var console = new FakeConsole(cluster, request);
+        assertThat(console.reason()).contains("no gateway is left for n");
+        assertThat(cluster.done(Step.EVACUATE)).isEmpty();
+        console.answer(Choice.APPROVE);
+        assertThat(console.reason()).contains("without m5 now");
+        assertThat(cluster.done(Step.REBOOT)).containsExactly("m4");
     }
 
     @Test
@@ -90,13 +94,15 @@ class HostServiceGateTest {
 
     @Test
     void aConfirmationDoesNotCoverACephThatHangsLater() {
-        ceph(() -> false);
         cluster.extras = scene -> scene.pool("objects", "cephobject");
         var console = new FakeConsole(cluster, request);
         console.answer(Choice.APPROVE);
         console.until(_ -> !cluster.done(Step.EVACUATE).isEmpty());
-        cluster.scripts = (host, _) -> reply(124, host, "");
-        assertThat(console.reason()).contains("Ceph could not be asked");
+        cluster.scripts =
+                (host, script) ->
+                        new HostRunner.Reply.Fine(
+                                RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 124));
+        assertThat(console.reason()).contains("Ceph does not answer");
         assertThat(console.paused().choices()).doesNotContain(Choice.APPROVE);
         assertThat(cluster.done(Step.REBOOT)).isEmpty();
     }
@@ -118,13 +124,13 @@ class HostServiceGateTest {
                         scene.pool("p", "ceph", Map.of("ceph.cluster_name", "other"))
                                 .network("n", "ovn");
         assertThat(new FakeConsole(cluster, request).reason())
-                .contains("Ceph may run", "OVN was not asked");
+                .contains("Ceph could not be asked", "No server of OVN_Northbound");
     }
 
     @Test
     void runsThroughIfTheStorageIsElsewhere() {
         cluster.extras =
-                scene -> scene.pool("remote", "ceph", Map.of(HostService.ELSEWHERE, "true"));
+                scene -> scene.pool("remote", "ceph", Map.of(HostStatements.POOL_KEY, "true"));
         new FakeConsole(cluster, request).finish();
         assertThat(cluster.done(Step.REBOOT)).containsExactly("m4", "m5");
     }

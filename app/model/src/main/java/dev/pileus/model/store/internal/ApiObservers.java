@@ -6,6 +6,7 @@ import java.util.List;
 public final class ApiObservers {
     public static final List<ApiObserver> ALL =
             List.of(
+                    new OvnObserver(),
                     JoinTimes.OBSERVER,
                     new AvailabilityObserver(),
                     new UsageObserver(),

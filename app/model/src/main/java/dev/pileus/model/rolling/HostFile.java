@@ -1,0 +1,99 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.Json;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+
+/// The JSON file of one cluster's [HostSettings]. Failures are [RollingRunner.RefusedException]s.
+///
+/// @param connection the name of the connection, by which settings that were saved under an earlier
+///   cluster certificate are noticed
+record HostFile(Path file, String connection) {
+    private static final int VERSION = 1;
+
+    private record Saved(int version, String connection, HostSettings settings) {}
+
+    /// Returns the statements. A file that may hold a gate command is never passed over.
+    HostStatements statements() {
+        try {
+            return read().map(saved ->
+                            new HostStatements(saved.elsewhere(), saved.gate(), Optional.empty()))
+                    .orElseGet(() ->
+                            new HostStatements(
+                                    Set.of(),
+                                    "",
+                                    earlierGate()
+                                            .map(old ->
+                                                    Phrase.of(
+                                                            "services.file.earlier",
+                                                            old.toString()))));
+        } catch (RollingRunner.RefusedException unusable) {
+            return new HostStatements(
+                    Set.of(), "", Optional.of(unusable.remarks().getFirst().headline()));
+        }
+    }
+
+    Optional<HostSettings> read() {
+        try {
+            var document = Json.mapper().readTree(Files.readAllBytes(file));
+            if (document.path("version").asInt(0) != VERSION
+                    || !document.path("settings").isObject()) {
+                throw refused("services.file.unusable");
+            }
+            return Optional.of(Json.mapper().treeToValue(document, Saved.class).settings());
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (IOException | JacksonException damaged) {
+            throw refused("services.file.unusable");
+        }
+    }
+
+    /// Replaces the settings. A file that cannot be read is left as it is.
+    void write(HostSettings settings) {
+        read();
+        try {
+            AtomicFile.write(
+                    file,
+                    Json.mapper()
+                                    .valueToTree(new Saved(VERSION, connection, settings))
+                                    .toPrettyString()
+                            + "\n");
+        } catch (IOException failed) {
+            throw new RollingRunner.RefusedException(
+                    Phrase.of(
+                            "services.file.unwritable", file.toString(), ErrorTexts.plain(failed)));
+        }
+    }
+
+    private Optional<Path> earlierGate() {
+        try (var files = Files.list(file.resolveSibling(""))) {
+            return files.filter(this::holdsOwnGate).findFirst();
+        } catch (IOException noFolder) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean holdsOwnGate(Path other) {
+        try {
+            var document = Json.mapper().readTree(other);
+            return document.path("connection").asString("").equals(connection)
+                    && !document.at("/settings/gate").asString("").isBlank();
+        } catch (JacksonException damaged) {
+            return false;
+        }
+    }
+
+    private RuntimeException refused(String key) {
+        return new RollingRunner.RefusedException(Phrase.of(key, file.toString()));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.internal.HostInquiry;
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.services.internal.HostAnswers;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.store.ClusterImage;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Implements [HostInquiry] with a [HostFile] and the host access of a rolling maintenance.
+record SavedHosts(ClusterConnection connection, RunStore store, InstantSource time)
+        implements HostInquiry {
+    private HostFile file() {
+        return new HostFile(store.hostFile(), connection.connection().name());
+    }
+
+    @Override
+    public Optional<HostSettings> saved() {
+        return unlessRefused(file()::read);
+    }
+
+    @Override
+    public HostSettings settings() {
+        return saved().or(() ->
+                        store.lastRequest()
+                                .map(last ->
+                                        new HostSettings(
+                                                last.access(),
+                                                last.commands().stateDirectory(),
+                                                Set.of(),
+                                                "")))
+                .orElseGet(() ->
+                        new HostSettings(
+                                HostAccess.BY_HAND,
+                                HostCommands.usual(connection.server().product()).stateDirectory(),
+                                Set.of(),
+                                ""));
+    }
+
+    private static <T> Optional<T> unlessRefused(Supplier<Optional<T>> reading) {
+        try {
+            return reading.get();
+        } catch (RollingRunner.RefusedException reportedByStatements) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void save(HostSettings settings) {
+        file().write(settings);
+    }
+
+    @Override
+    public HostStatements statements() {
+        return file().statements();
+    }
+
+    @Override
+    public HostAnswers ask(ClusterImage image, Collection<String> members) {
+        if (members.stream().allMatch(member -> HostServices.toAsk(image, member).isEmpty())) {
+            return HostAnswers.NONE;
+        }
+        var settings = settings();
+        var usual =
+                RollingRequest.of(
+                        RollingRequest.Job.REBOOT, List.copyOf(members), image.server().product());
+        var request =
+                usual.with(settings.access())
+                        .with(usual.commands().withStateDirectory(settings.stateDirectory()));
+        return new MemberHosts(
+                        new ShellHosts(), request, image, List.of(), connection::cephServices)
+                .ask(members, _ -> true, time);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.pileus.model.rolling.internal;
+
+import dev.pileus.model.services.internal.HostAnswers;
+import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.internal.Observations;
+import java.util.Collection;
+import java.util.Optional;
+
+/// Asks the services on a cluster's hosts outside of a run, with the saved [HostSettings]. All
+/// methods block.
+public interface HostInquiry {
+    /// Returns the saved settings; empty if there are none, or they cannot be used.
+    Optional<HostSettings> saved();
+
+    /// Returns the saved settings, or else the host access of the last run, or else none.
+    HostSettings settings();
+
+    /// Saves the settings, or throws `RollingRunner.RefusedException`.
+    void save(HostSettings settings);
+
+    HostStatements statements();
+
+    /// Asks about each of the members alone.
+    HostAnswers ask(ClusterImage image, Collection<String> members);
+
+    /// Returns the image with the statements, and with new answers about the members.
+    default ClusterImage inform(ClusterImage image, Collection<String> members) {
+        var stated = Observations.add(image, statements());
+        return Observations.add(stated, ask(stated, members));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.pileus.model.rolling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.services.internal.HostStatements;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HostFileTest {
+    private final HostSettings settings =
+            new HostSettings(
+                    HostAccess.ssh("me@{address}").with("m1", HostAccess.Host.BY_HAND),
+                    "/state",
+                    Set.of("ceph"),
+                    "gate");
+
+    @TempDir Path folder;
+
+    private HostFile file(String certificate, String connection) {
+        return new HostFile(folder.resolve(certificate + ".json"), connection);
+    }
+
+    @Test
+    void keepsTheSettings() {
+        file("a", "prod").write(settings);
+        assertThat(file("a", "other name").read()).contains(settings);
+    }
+
+    @Test
+    void aNewCertificateDoesNotDropTheGateSilently() {
+        file("a", "prod").write(settings);
+        assertThat(file("b", "prod").statements().unread()).isPresent();
+        assertThat(file("b", "prod").statements().elsewhere()).isEmpty();
+        assertThat(file("b", "lab").statements()).isEqualTo(HostStatements.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "{", "[]", "null", "{\"version\":2}", "{\"version\":1,\"settings\":{}}"})
+    void aFileThatCannotBeUsedIsReportedAndKept(String content) throws IOException {
+        var path = Files.writeString(folder.resolve("a.json"), content);
+        assertThat(file("a", "prod").statements().unread()).isPresent();
+        assertThatThrownBy(() -> file("a", "prod").write(settings)).hasMessageContaining("damaged");
+        assertThat(path).hasContent(content);
+    }
+}

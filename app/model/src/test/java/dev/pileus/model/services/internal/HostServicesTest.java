@@ -1,0 +1,122 @@
+package dev.pileus.model.services.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.services.internal.ServiceAnswer.State;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.store.internal.OvnStates;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class HostServicesTest {
+    private final Scene scene =
+            Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").pool("p", "ceph").network("n", "ovn");
+
+    private State ceph(int age, String... away) {
+        var yes =
+                ServiceAnswer.of(State.YES, "services.ceph.none", "")
+                        .askedAt(Instant.EPOCH.minusSeconds(age));
+        var answers =
+                new HostAnswers(
+                        Map.of(
+                                new HostAnswers.Question(HostServices.CEPH, "m1"),
+                                yes,
+                                new HostAnswers.Question(HostServices.CEPH, "m2"),
+                                yes));
+        return HostServices.CEPH
+                .without(Observations.add(scene.image(), answers), List.of(away))
+                .orElseThrow()
+                .state();
+    }
+
+    @Test
+    void aYesIsAboutOneMemberAndExpires() {
+        assertThat(ceph(119, "m1")).isEqualTo(State.YES);
+        assertThat(List.of(ceph(121, "m1"), ceph(0, "m3"), ceph(0, "m1", "m2")))
+                .containsOnly(State.UNKNOWN);
+    }
+
+    @Test
+    void aYesEndsWhenAnotherMemberFails() {
+        scene.justSilent("m3");
+        assertThat(ceph(0, "m1")).isEqualTo(State.UNKNOWN);
+    }
+
+    private ClusterImage withUplinks(Map<String, Boolean> connected) {
+        return Observations.add(
+                scene.image(),
+                new OvnStates(
+                        Optional.empty(), false, Set.of(), Map.of("", connected), Instant.EPOCH));
+    }
+
+    private State gateways(Map<String, Boolean> connected) {
+        return HostServices.OVN_GATEWAYS
+                .without(withUplinks(connected), List.of("m1"))
+                .orElseThrow()
+                .state();
+    }
+
+    @Test
+    void aGatewayTakesOverOnlyInServiceAndOnTheUplink() {
+        assertThat(gateways(Map.of("m2", true, "m3", false))).isEqualTo(State.YES);
+        assertThat(gateways(Map.of("m3", false))).isEqualTo(State.UNKNOWN);
+        scene.status("Evacuated", "m2");
+        assertThat(gateways(Map.of("m2", true, "m3", false))).isEqualTo(State.INTERRUPTS);
+    }
+
+    @Test
+    void evacuatingTheLastGatewayNeedsAnAcknowledgement() {
+        var plan =
+                new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
+                        .plan(
+                                withUplinks(Map.of("m2", false, "m3", false)),
+                                PlanningContext.of(""));
+        assertThat(plan.acknowledgement()).contains(Phrase.of("services.plan.outage"));
+    }
+
+    @Test
+    void theFirstChassisRoleTakesTheJobFromAllOthers() {
+        var image = withUplinks(Map.of("m1", true, "m2", true, "m3", false));
+        assertThat(UplinkGateways.effectOf(image, Map.of("m1", List.of("event-hub")))).isEmpty();
+        assertThat(UplinkGateways.effectOf(image, Map.of("m1", List.of("ovn-chassis"))))
+                .extracting(Remark::tone)
+                .containsExactly(Tone.CAUTION);
+        assertThat(UplinkGateways.effectOf(image, Map.of("m3", List.of("ovn-chassis"))))
+                .extracting(Remark::tone)
+                .containsExactly(Tone.DANGER);
+    }
+
+    @Test
+    void servicesOnOtherHostsAllowAPlainYesAndACompleteCheck() {
+        var unstated = withUplinks(Map.of("m1", true, "m2", true, "m3", true));
+        var stated =
+                Observations.add(
+                        unstated, new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
+        assertThat(SafeToReboot.of(stated, "m2").answer()).isEqualTo(SafeToReboot.Answer.NOW);
+        assertThat(unchecked(unstated)).contains("CEPH_HOSTS", "OVN_DATABASES");
+        assertThat(unchecked(stated))
+                .doesNotContain("CEPH_HOSTS", "OVN_DATABASES", "OVN_GATEWAYS", "OTHER_SERVICES");
+    }
+
+    private static List<String> unchecked(ClusterImage image) {
+        return HealthChecks.assess(image, HealthSurvey.NONE, Instant.EPOCH).unchecked().stream()
+                .map(one -> one.code().name())
+                .toList();
+    }
+}
