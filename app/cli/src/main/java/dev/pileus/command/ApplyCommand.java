@@ -121,8 +121,11 @@ final class ApplyCommand extends ConsoleCommand {
     private static ReopenedPlan planAgain(
             PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {
-        var image = ClusterReading.fresh(cluster, invocation);
-        application.file().cluster().verify(image);
+        var read = ClusterReading.fresh(cluster, invocation);
+        application.file().cluster().verify(read);
+        var image =
+                ClusterReading.withServices(
+                        cluster, invocation, application.file().request(), read);
         var context = ClusterReading.context(cluster, application.file().request(), image);
         var plan = application.plan(image, context, invocation.messages());
         refuse(plan.objections(), OUTDATED);

@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.text.Phrase;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -69,7 +70,15 @@ final class CheckCommand extends ConsoleCommand {
 
     private CheckResult check(Invocation invocation) throws InterruptedException {
         try (var cluster = connect.openToRead(invocation)) {
-            var report = HealthChecks.assess(cluster.connection(), invocation.clock());
+            var report =
+                    HealthChecks.assess(
+                            cluster.connection(),
+                            image ->
+                                    cluster.hosts(invocation)
+                                            .inform(
+                                                    image,
+                                                    HostServices.witness(image).stream().toList()),
+                            invocation.clock());
             if (ignoreMutes) {
                 return new CheckResult(target(), report);
             }

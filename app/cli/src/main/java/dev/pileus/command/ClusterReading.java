@@ -4,6 +4,7 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.planfile.PlanInputs;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -13,6 +14,7 @@ import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 
 /// Reads the cluster state from which a command computes a plan. Its methods block.
 final class ClusterReading {
@@ -49,6 +51,19 @@ final class ClusterReading {
                 .ifPresent(doubt -> {
                     throw new CommandFailure(DoubtTexts.of(doubt));
                 });
+    }
+
+    /// Adds what the services say about a member that the request takes away.
+    static ClusterImage withServices(
+            ConnectedCluster cluster,
+            Invocation invocation,
+            ChangeRequest request,
+            ClusterImage image) {
+        boolean leaves =
+                request instanceof MemberRequest.Evacuate
+                        || request instanceof MemberRequest.Remove;
+        return cluster.hosts(invocation)
+                .inform(image, leaves ? List.of(request.subject().name()) : List.of());
     }
 
     static PlanningContext context(

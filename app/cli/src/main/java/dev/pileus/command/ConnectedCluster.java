@@ -4,6 +4,8 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.rolling.internal.HostInquiry;
 
 /// The cluster that a command has opened.
 ///
@@ -16,6 +18,10 @@ public record ConnectedCluster(
     /// Returns the name under which the window shows the cluster.
     public String name() {
         return ConnectionNames.obvious(connection);
+    }
+
+    HostInquiry hosts(Invocation invocation) {
+        return RollingRunner.hosts(connection, invocation.directory(), invocation.clock());
     }
 
     @Override

@@ -24,7 +24,9 @@ import picocli.CommandLine.Option;
             SavedRunCommands.Resume.class,
             SavedRunCommands.Stop.class,
             SavedRunCommands.Release.class,
-            VersionsCommand.class
+            VersionsCommand.class,
+            VerdictCommand.class,
+            HostsCommand.class
         })
 final class MaintainCommand {
     @Option(

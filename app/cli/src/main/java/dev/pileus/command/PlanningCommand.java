@@ -31,8 +31,9 @@ abstract class PlanningCommand extends ConsoleCommand {
     @Override
     protected final int run(Invocation invocation) throws InterruptedException {
         try (var cluster = connect.openToRead(invocation)) {
-            var image = ClusterReading.fresh(cluster, invocation);
-            var request = request(cluster, image);
+            var read = ClusterReading.fresh(cluster, invocation);
+            var request = request(cluster, read);
+            var image = ClusterReading.withServices(cluster, invocation, request, read);
             var context = ClusterReading.context(cluster, request, image);
             var plan = request.plan(image, context);
             boolean piped = output != null && output.toString().equals("-");

@@ -9,6 +9,7 @@ import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Limits;
 import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -123,7 +124,13 @@ abstract class StartRunCommand extends RunnerCommand {
         if (runner.load().filter(run -> !run.hasEnded()).isPresent()) {
             throw new CommandFailure(Phrase.of("rolling.cli.unfinished"), REFUSED);
         }
-        var plan = runner.plan(request(ClusterReading.fresh(cluster, invocation)));
+        var plan =
+                runner.plan(
+                        request(
+                                ClusterReading.fresh(cluster, invocation),
+                                cluster.hosts(invocation)
+                                        .saved()
+                                        .filter(HostSettings::reachesHosts)));
         var unreached = plan.canStart() ? testHosts(runner, plan, cluster) : List.<Remark>of();
         new RunText(invocation).printPlan(plan, unreached);
         var obstacles = new ArrayList<>(plan.obstacles());
@@ -160,7 +167,7 @@ abstract class StartRunCommand extends RunnerCommand {
         return statements;
     }
 
-    private RollingRequest request(ClusterImage image) {
+    private RollingRequest request(ClusterImage image, Optional<HostSettings> saved) {
         if (!image.cluster().enabled()) {
             throw new CommandFailure(Phrase.of("rolling.standalone"), REFUSED);
         }
@@ -171,8 +178,15 @@ abstract class StartRunCommand extends RunnerCommand {
                 byDomain ? Pace.BY_FAILURE_DOMAIN : Pace.ONE_AT_A_TIME,
                 mode,
                 ask,
-                hosts.access(HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
-                complete(hosts.fromPreset(preset(image))),
+                hosts.access(
+                        saved.filter(_ -> !hosts.namesWay())
+                                .map(HostSettings::access)
+                                .orElse(HostAccess.ssh(HostAccess.USUAL_DESTINATION))),
+                complete(
+                        hosts.fromPreset(
+                                saved.map(HostSettings::stateDirectory)
+                                        .map(preset(image)::withStateDirectory)
+                                        .orElse(preset(image)))),
                 limits());
     }
 
