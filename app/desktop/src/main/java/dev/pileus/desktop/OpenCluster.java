@@ -167,7 +167,9 @@ final class OpenCluster implements AutoCloseable {
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);
-        rolling = RollingWiring.offer(context, services.book().directory(), services.time());
+        rolling =
+                RollingWiring.offer(
+                        context, live.observations(), services.book().directory(), services.time());
         readRestWhenShown();
     }
 

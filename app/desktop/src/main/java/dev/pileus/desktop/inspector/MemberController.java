@@ -10,12 +10,12 @@ import dev.pileus.desktop.inspector.Facts.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.status.FailureTexts;
-import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.status.States;
-import dev.pileus.model.status.internal.LostVolumes;
 import dev.pileus.model.status.internal.MemberStanding;
+import dev.pileus.model.status.internal.VerdictRow;
+import dev.pileus.model.status.internal.WhatIf;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -46,7 +46,7 @@ final class MemberController {
 
     private final Messages messages;
     private final Actions actions;
-    private final LatestTask<ClusterImage, SafeToReboot> verdicts;
+    private final LatestTask<ClusterImage, MemberVerdict> verdicts;
 
     @FXML private Region dot;
     @FXML private Label name;
@@ -64,6 +64,7 @@ final class MemberController {
     @FXML private VBox reboot;
     @FXML private Label rebootAnswer;
     @FXML private Label rebootGrounds;
+    @FXML private VBox rebootRows;
     @FXML private VBox failure;
     @FXML private Label failureVerdict;
     @FXML private Label failureText;
@@ -71,6 +72,7 @@ final class MemberController {
     @FXML private Label note;
 
     private Facts lines;
+    private VerdictPane services;
     private LoadChart curve;
     private ActionButtons offers;
 
@@ -83,7 +85,7 @@ final class MemberController {
                         tasks,
                         "foresee reboot",
                         lifetime,
-                        image -> SafeToReboot.of(image, member),
+                        image -> SafeToReboot.verdict(image, member),
                         this::show,
                         this::cannotTell);
     }
@@ -93,6 +95,7 @@ final class MemberController {
         lines = new Facts(facts, messages);
         curve = new LoadChart(chart, loadBar, messages);
         offers = new ActionButtons(actions, messages, buttons, more, note);
+        services = new VerdictPane(rebootRows, messages, actions);
         reboot.setVisible(false);
     }
 
@@ -117,10 +120,10 @@ final class MemberController {
     /// failure domain unless that holds only this member or the whole cluster.
     private void showFailure(MemberImage member, ClusterImage image) {
         var alone = FailureImpact.of(image, Set.of(member.name()));
-        var lines = new ArrayList<>(FailureTexts.lines(alone));
+        var words = WhatIf.of(image, Set.of(member.name()), alone);
+        var lines = new ArrayList<>(words.lines());
         failureVerdict.setText(messages.text(lines.removeFirst()));
-        ToneStyle.paint(failureVerdict, FailureTexts.tone(alone));
-        LostVolumes.describe(image, Set.of(member.name())).ifPresent(lines::add);
+        ToneStyle.paint(failureVerdict, words.tone());
         var domain = member.member().failureDomain();
         var neighbours =
                 image.members().stream()
@@ -132,7 +135,9 @@ final class MemberController {
                     Phrase.of(
                             "inspector.fails.domain",
                             domain,
-                            FailureTexts.lines(FailureImpact.of(image, neighbours)).getFirst()));
+                            WhatIf.of(image, neighbours, FailureImpact.of(image, neighbours))
+                                    .lines()
+                                    .getFirst()));
         }
         failureText.setText(
                 lines.stream()
@@ -209,11 +214,13 @@ final class MemberController {
                 .orElse(Phrase.verbatim(""));
     }
 
-    private void show(SafeToReboot verdict) {
+    private void show(MemberVerdict verdict) {
+        var headline = VerdictRow.headline(verdict);
         reboot.setVisible(true);
-        ToneStyle.paint(reboot, RebootWords.tone(verdict.answer()));
-        rebootAnswer.setText(messages.text(RebootWords.answer(verdict.answer())));
-        var grounds = RebootWords.grounds(verdict, messages);
+        ToneStyle.paint(reboot, headline.tone());
+        rebootAnswer.setText(messages.text(headline.headline()));
+        services.show(verdict);
+        var grounds = messages.text(headline.detail());
         rebootGrounds.setText(grounds);
         present(rebootGrounds, !grounds.isBlank());
     }
@@ -223,6 +230,7 @@ final class MemberController {
         ToneStyle.paint(reboot, Tone.NEUTRAL);
         rebootAnswer.setText(messages.text("inspector.reboot.unknown"));
         present(rebootGrounds, false);
+        services.clear();
     }
 
     private static void present(Node node, boolean wanted) {

@@ -9,9 +9,8 @@ import dev.pileus.desktop.theme.Look;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
-import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.internal.DatabaseClients;
-import dev.pileus.model.status.internal.LostVolumes;
+import dev.pileus.model.status.internal.WhatIf;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
@@ -361,11 +360,7 @@ public final class MapController {
         } else if (footer.previewsFailure().get()) {
             var impact = FailureImpact.of(shown, members);
             failure = FailureMarks.of(shown, members, impact);
-            remark =
-                    messages.text(FailureTexts.of(impact))
-                            + LostVolumes.describe(shown, members)
-                                    .map(lost -> " " + messages.text(lost))
-                                    .orElse("");
+            remark = messages.text(WhatIf.of(shown, members, impact).sentences());
         }
         stage.select(members, selection.instance(), failure);
         footer.show(stage.edges(), remark);

@@ -26,6 +26,14 @@ import javafx.scene.layout.VBox;
 record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
 
     Node form(Job job, ClusterImage image) {
+        return RollingNodes.styled(
+                ways(Phrase.of("rolling.here.note"), Phrase.of("rolling.byHand.note"))
+                        .add(commands(job, image))
+                        .node());
+    }
+
+    /// Returns the choice of how hosts are reached, with these explanations.
+    Form ways(Phrase here, Phrase byHand) {
         var ssh =
                 form().section(Phrase.of("rolling.destination"))
                         .code(
@@ -33,20 +41,12 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
                                 inputs.destination,
                                 Phrase.verbatim(HostAccess.USUAL_DESTINATION))
                         .note(Phrase.of("repair.host.note"));
-        var page =
-                form().choice(
-                                inputs.way,
-                                List.of(
-                                        way(Way.SSH, ssh),
-                                        way(
-                                                Way.THIS_COMPUTER,
-                                                form().explanation(Phrase.of("rolling.here.note"))),
-                                        way(
-                                                Way.BY_HAND,
-                                                form().explanation(
-                                                                Phrase.of("rolling.byHand.note")))))
-                        .add(commands(job, image));
-        return RollingNodes.styled(page.node());
+        return form().choice(
+                        inputs.way,
+                        List.of(
+                                way(Way.SSH, ssh),
+                                way(Way.THIS_COMPUTER, form().explanation(here)),
+                                way(Way.BY_HAND, form().explanation(byHand))));
     }
 
     private Node commands(Job job, ClusterImage image) {

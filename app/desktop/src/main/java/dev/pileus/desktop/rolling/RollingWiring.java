@@ -8,6 +8,7 @@ import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
@@ -57,19 +58,29 @@ public final class RollingWiring implements AutoCloseable {
     /// Adds rolling maintenance to a cluster for the lifetime of its connection. FX thread only.
     ///
     /// @param directory the console's configuration directory, which holds the saved runs
-    public static RollingWiring offer(ClusterContext cluster, Path directory, InstantSource time) {
+    public static RollingWiring offer(
+            ClusterContext cluster,
+            ObservationSink observations,
+            Path directory,
+            InstantSource time) {
         var connection = cluster.connection();
         var watched = new AtomicReference<>(cluster.image());
         cluster.lifetime().follow(cluster.cluster().image(), watched::set);
-        return new RollingWiring(
+        var context =
                 new RollingContext(
                         cluster.shell(),
                         cluster.cluster().image(),
                         cluster.tasks(),
                         () -> connection.mark().readOnly(),
                         cluster.plans()::productionQuestion,
-                        cluster.lifetime()),
-                () -> RollingRunner.of(connection, directory, time, watched::get));
+                        cluster.lifetime());
+        new HostServiceWiring(
+                        context,
+                        () -> RollingRunner.hosts(connection, directory, time),
+                        observations)
+                .offer();
+        return new RollingWiring(
+                context, () -> RollingRunner.of(connection, directory, time, watched::get));
     }
 
     private Node open(Messages messages, Lifetime shown) {

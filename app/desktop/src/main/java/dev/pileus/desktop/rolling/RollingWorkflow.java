@@ -9,9 +9,11 @@ import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -81,17 +83,21 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     }
 
     private static HostInputs proposedHosts(Optional<RollingRequest> last, ClusterImage image) {
-        var proposed =
+        var settings =
+                Observations.of(image).get(HostSettings.class).filter(HostSettings::reachesHosts);
+        var inputs =
                 new HostInputs(
-                        last.map(RollingRequest::access)
+                        settings.map(HostSettings::access)
+                                .or(() -> last.map(RollingRequest::access))
                                 .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
                         last.map(RollingRequest::commands)
                                 .map(saved ->
                                         SavedCommands.withCurrentDefaults(
                                                 saved, image.server().product()))
                                 .orElseGet(() -> HostCommands.usual(image.server().product())));
-        proposed.dropUpgradeOnEdit(HostCommands.presets(image.server().product()));
-        return proposed;
+        inputs.dropUpgradeOnEdit(HostCommands.presets(image.server().product()));
+        settings.map(HostSettings::stateDirectory).ifPresent(inputs.stateDirectory::set);
+        return inputs;
     }
 
     @Override

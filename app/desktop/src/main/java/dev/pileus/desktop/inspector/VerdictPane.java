@@ -1,0 +1,77 @@
+package dev.pileus.desktop.inspector;
+
+import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.status.internal.VerdictRow;
+import dev.pileus.model.text.Messages;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+
+/// Draws the rows of "Safe to reboot?", one for each service, and the links that settle an unknown
+/// answer.
+final class VerdictPane {
+    private final VBox place;
+    private final VBox rows = new VBox(8);
+    private final Messages messages;
+    private final FlowPane links = new FlowPane(12, 0);
+
+    VerdictPane(VBox place, Messages messages, Actions actions) {
+        this.place = place;
+        this.messages = messages;
+        for (var action : List.of("services.hosts", "services.again")) {
+            var link = new Button(messages.text(action));
+            link.setId(action.replace('.', '-'));
+            link.getStyleClass().add("link");
+            link.setOnAction(_ -> actions.run(action));
+            links.getChildren().add(link);
+        }
+        place.getChildren().setAll(rows, links);
+        clear();
+    }
+
+    void clear() {
+        Form.show(false, place);
+    }
+
+    void show(MemberVerdict verdict) {
+        rows.getChildren().setAll(VerdictRow.of(verdict).stream().map(this::row).toList());
+        Form.show(!verdict.services().isEmpty(), links);
+        Form.show(true, place);
+    }
+
+    private Node row(VerdictRow row) {
+        var icon =
+                new FontIcon(
+                        switch (row.answer()) {
+                            case NOW, AFTER_EVACUATION -> MaterialDesignC.CHECK_CIRCLE;
+                            case WAIT -> MaterialDesignC.CLOCK;
+                            case UNKNOWN -> MaterialDesignH.HELP_CIRCLE;
+                            case NO -> MaterialDesignC.CLOSE_CIRCLE;
+                        });
+        var title = new Label(messages.text(row.title()), icon);
+        title.getStyleClass().add("verdict-title");
+        title.setAccessibleText(
+                title.getText() + ": " + messages.text(RebootWords.answer(row.answer())));
+        var ground = new Label(messages.text(row.ground()));
+        ground.getStyleClass().add("verdict-detail");
+        ground.setWrapText(true);
+        ground.setMinHeight(Region.USE_PREF_SIZE);
+        var age = new Label(messages.text(row.age(messages.moments().now())));
+        age.getStyleClass().add("quiet-text");
+        var box = new VBox(2, new FlowPane(6, 0, title, age), ground);
+        box.getStyleClass().add("verdict-row");
+        ToneStyle.paint(box, RebootWords.tone(row.answer()));
+        return box;
+    }
+}

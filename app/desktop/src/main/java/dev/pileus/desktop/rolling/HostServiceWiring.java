@@ -1,0 +1,96 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.wizards.WizardDialog;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.rolling.internal.HostInquiry;
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.rolling.internal.HostWatch;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.internal.ObservationSink;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.function.Supplier;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/// Asks the services on an open cluster's hosts, and offers the form that says how.
+final class HostServiceWiring {
+    private final RollingContext context;
+    private final Supplier<HostInquiry> inquiry;
+    private final HostWatch watch;
+
+    /// Starts asking, until the connection ends.
+    ///
+    /// @param inquiry never called on the FX thread
+    HostServiceWiring(RollingContext context, Supplier<HostInquiry> inquiry, ObservationSink sink) {
+        this.context = context;
+        this.inquiry = inquiry;
+        watch = new HostWatch(inquiry, sink);
+        context.lifetime().atEnd(watch::close);
+    }
+
+    void offer() {
+        var lifetime = context.lifetime();
+        var shell = context.shell();
+        lifetime.follow(context.image(), watch::show);
+        lifetime.follow(
+                shell.selection().entity(),
+                chosen ->
+                        watch.select(
+                                chosen.filter(Entity.Member.class::isInstance).map(Entity::name)));
+        add("services.hosts", MaterialDesignS.SERVER_NETWORK, this::edit);
+        add("services.again", MaterialDesignR.REFRESH, watch::askAgain);
+    }
+
+    private void add(String id, Ikon icon, Runnable run) {
+        context.shell()
+                .actions()
+                .add(
+                        Action.of(
+                                        id,
+                                        Phrase.of(id),
+                                        icon,
+                                        entity ->
+                                                entity instanceof Entity.Console
+                                                        && context.image()
+                                                                .getValue()
+                                                                .cluster()
+                                                                .enabled(),
+                                        _ -> run.run())
+                                .in(Action.Section.NONE),
+                        context.lifetime());
+    }
+
+    private void edit() {
+        context.tasks()
+                .start(
+                        "read host settings",
+                        context.lifetime(),
+                        () -> inquiry.get().settings(),
+                        this::open,
+                        failure ->
+                                context.shell()
+                                        .tell(
+                                                WindowNotice.of(
+                                                        Tone.DANGER, ErrorTexts.of(failure))));
+    }
+
+    private void open(HostSettings settings) {
+        WizardDialog.open(
+                context.shell(),
+                context.lifetime(),
+                close ->
+                        new HostSettingsWorkflow(
+                                context.tasks(),
+                                context.image().getValue(),
+                                settings,
+                                changed -> inquiry.get().save(changed),
+                                () -> {
+                                    close.run();
+                                    watch.askAgain();
+                                }));
+    }
+}
