@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.Warning;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -12,9 +13,13 @@ import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds instances that failed to autostart: from the server's warnings or, on servers that record
-/// no such warning, from instances that are stopped although their last power state is `RUNNING`.
+/// Finds instances that failed to autostart: from the server's warnings or, where it records none,
+/// from instances that are stopped although their last power state is `RUNNING`.
 final class AutostartFailedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -23,22 +28,43 @@ final class AutostartFailedCheck implements HealthCheck {
         }
         if (run.image().capabilities().warnsOfSkewAndAutostart()) {
             if (run.hasViewer() && run.has(Part.WARNINGS)) {
-                byWarnings(run);
+                byUnavailability(run, byWarnings(run));
             }
-        } else if (run.has(Part.INSTANCES)) {
-            run.instances().stream()
-                    .filter(one -> shouldRun(run.image(), one))
-                    .forEach(one ->
-                            report(
-                                    run,
-                                    InstanceKey.of(one),
-                                    Phrase.of("health.autostart.evidence")));
+        } else {
+            byPowerState(run, _ -> true);
         }
     }
 
-    /// Reports the instances named by "Failed to autostart" warnings. Skips those that are running
-    /// again, since the warning stays until the next automatic start.
-    private static void byWarnings(CheckRun run) {
+    /// Reports instances on members with an unavailable pool or network: servers postpone their
+    /// start without a warning. Elsewhere, a stopped instance may only be awaiting its turn.
+    private static void byUnavailability(CheckRun run, Set<InstanceKey> reported) {
+        var members =
+                Stream.of(UnavailableNames.POOL_WARNING, UnavailableNames.NETWORK_WARNING)
+                        .flatMap(type -> run.warnings(type).stream())
+                        .map(Warning::location)
+                        .collect(Collectors.toSet());
+        boolean standalone = run.image().members().isEmpty();
+        if (!members.isEmpty()) {
+            byPowerState(
+                    run,
+                    one ->
+                            (standalone || members.contains(one.location()))
+                                    && !reported.contains(InstanceKey.of(one)));
+        }
+    }
+
+    private static void byPowerState(CheckRun run, Predicate<Instance> candidate) {
+        if (run.has(Part.INSTANCES)) {
+            run.instances().stream()
+                    .filter(one -> candidate.test(one) && shouldRun(run.image(), one))
+                    .map(InstanceKey::of)
+                    .forEach(key -> report(run, key, Phrase.of("health.autostart.evidence")));
+        }
+    }
+
+    /// Reports and returns the instances named by "Failed to autostart" warnings. Skips those that
+    /// have been started since, as the warning stays until the next automatic start.
+    private static Set<InstanceKey> byWarnings(CheckRun run) {
         var seen = new HashSet<InstanceKey>();
         for (var warning : run.warnings("Failed to autostart instance")) {
             var evidence = Phrase.of("health.serverSays", warning.lastMessage());
@@ -53,11 +79,19 @@ final class AutostartFailedCheck implements HealthCheck {
                         Phrase.of("health.autostart.unnamed"),
                         evidence,
                         Remedy.open(Phrase.of("health.autostart.advice"), Remedy.Page.WARNINGS));
-            } else if (run.image().instance(key.get()).filter(Instance::isUp).isEmpty()
+            } else if (run.image()
+                            .instance(key.get())
+                            .filter(one -> hasStarted(one, warning))
+                            .isEmpty()
                     && seen.add(key.get())) {
                 report(run, key.get(), evidence);
             }
         }
+        return seen;
+    }
+
+    private static boolean hasStarted(Instance instance, Warning since) {
+        return instance.isUp() || instance.lastUsedAt().isAfter(since.lastSeenAt());
     }
 
     private static boolean shouldRun(ClusterImage image, Instance instance) {
