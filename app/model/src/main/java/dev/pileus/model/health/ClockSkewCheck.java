@@ -4,9 +4,12 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /// Finds members whose clock is more than five seconds from the leader's: by the server's warning
-/// or, where it records none, by the dates of the members' responses.
+/// and by the dates of the members' responses. A daemon warns only once, so a deleted warning does
+/// not return.
 final class ClockSkewCheck implements HealthCheck {
     private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
@@ -15,20 +18,19 @@ final class ClockSkewCheck implements HealthCheck {
         if (!run.hasSeveralMembers()) {
             return;
         }
-        if (!run.image().capabilities().warnsOfSkewAndAutostart()) {
-            measure(run);
-        } else if (run.hasViewer() && run.has(Part.WARNINGS)) {
-            run.warnings("Time skew detected between leader and local")
-                    .forEach(one ->
-                            report(
-                                    run,
-                                    one.location(),
-                                    0,
-                                    Phrase.of("health.serverSays", one.lastMessage())));
+        var warned = new HashSet<String>();
+        if (run.image().capabilities().warnsOfSkewAndAutostart()
+                && run.hasViewer()
+                && run.has(Part.WARNINGS)) {
+            for (var one : run.warnings("Time skew detected between leader and local")) {
+                warned.add(one.location());
+                report(run, one.location(), 0, Phrase.of("health.serverSays", one.lastMessage()));
+            }
         }
+        measure(run, warned);
     }
 
-    private static void measure(CheckRun run) {
+    private static void measure(CheckRun run, Set<String> warned) {
         if (!FewVotersCheck.knowsRoles(run)) {
             return;
         }
@@ -39,7 +41,7 @@ final class ClockSkewCheck implements HealthCheck {
                 .ifPresent(reference ->
                         clocks.forEach((member, clock) -> {
                             var distance = clock.distanceTo(reference);
-                            if (distance.compareTo(TOLERANCE) > 0) {
+                            if (distance.compareTo(TOLERANCE) > 0 && !warned.contains(member)) {
                                 report(
                                         run,
                                         member,
