@@ -6,21 +6,15 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.api.Json;
-import dev.pileus.api.Operation;
-import dev.pileus.api.StatusCode;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The checks of members, the database, certificates and settings.
@@ -194,34 +188,9 @@ class ClusterChecksTest {
     @Test
     void tokenForever() {
         var code = CheckCode.TOKEN_FOREVER;
-        cluster.scene.operation(token("soon", Map.of("expiresAt", "2026-11-21T00:00:00Z")));
         assertThat(cluster.outcome(code)).isEqualTo("passed");
-        cluster.scene.operation(token("ever", Map.of()));
-        assertThat(cluster.outcome(code)).isEqualTo("warning ever");
-        assertThat(cluster.finding(code).remedy().step())
-                .isEqualTo(
-                        new Remedy.Step.Propose(
-                                new AccessRequest.RevokeTrustToken("ever", "ever")));
-        assertThat(cluster.finding(code).toString()).doesNotContain("s3cret");
         cluster.scene.unread(Part.OPERATIONS, "timeout");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
-    }
-
-    private static Operation token(String client, Map<String, String> more) {
-        var metadata = new HashMap<String, Object>(more);
-        metadata.putAll(Map.of("request", Map.of("name", client), "secret", "s3cret"));
-        return Json.mapper()
-                .convertValue(
-                        Map.of(
-                                "id",
-                                client,
-                                "class",
-                                "token",
-                                "status_code",
-                                StatusCode.RUNNING,
-                                "metadata",
-                                metadata),
-                        Operation.class);
     }
 
     @Test

@@ -3,13 +3,10 @@ package dev.pileus.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
-import dev.pileus.testkit.Command;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -25,17 +22,14 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/// Real servers give the evidence that the checks look for.
+/// Real servers give the evidence that the checks look for. [HealthFaultsIT] has the faults of
+/// Incus 7.
 class HealthChecksIT {
     private static final Duration NOTICED = Duration.ofMinutes(3);
     private static final InstantSource TIME = InstantSource.system();
@@ -153,83 +147,6 @@ class HealthChecksIT {
     }
 
     @Test
-    @RealIncus
-    void findsWhatIsWrongWithIncus() throws Exception {
-        try (var cluster = IncusCluster.start(racks());
-                var api = Peers.overSocket(cluster, "m1")) {
-            findsBadSettings(cluster, api);
-            findsBackups(cluster, api);
-            findsAFullPool(cluster, api);
-            findsTroubledMembers(cluster, api);
-        }
-    }
-
-    /// Daemons that stop at the same time can keep an outdated role, as the patch does here.
-    @Test
-    @RealIncus
-    void findsALeaderThatRecordsNoHeartbeats() throws Exception {
-        try (var cluster = IncusCluster.start(ClusterOptions.size(3));
-                var api = Peers.overSocket(cluster, "m1")) {
-            cluster.killDaemon("m3");
-            cluster.client("profile", "create", "newer");
-            cluster.killDaemon("m2");
-            cluster.killDaemon("m1");
-            Files.writeString(
-                    cluster.member("m1").stateDir().resolve("database/patch.local.sql"),
-                    "UPDATE raft_nodes SET role = 1 WHERE name = 'm1';");
-            // m3 lacks the last entry, so only m1 can be elected
-            cluster.launchDaemon("m1");
-            cluster.startDaemon("m3");
-            cluster.startDaemon("m2");
-            await().atMost(NOTICED)
-                    .during(ClusterOptions.SHORTEST_OFFLINE_THRESHOLD)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() ->
-                            assertThat(lines(check(api)))
-                                    .filteredOn(line -> line.contains(" error "))
-                                    .containsExactly("MEMBER_OFFLINE error cluster"));
-
-            cluster.stopDaemon("m1");
-            cluster.startDaemon("m1");
-            cluster.awaitOnline();
-        }
-    }
-
-    @Test
-    @RealIncus
-    void findsCertificatesThatMatchNoMember() throws Exception {
-        try (var cluster = IncusCluster.start(ClusterOptions.size(2));
-                var api = Peers.overSocket(cluster, "m1")) {
-            var stranger =
-                    new ClientCertificates(TIME, new SecureRandom())
-                            .create("gone")
-                            .chain()
-                            .getFirst();
-            var entry =
-                    Map.of(
-                            "type",
-                            "server",
-                            "name",
-                            "gone",
-                            "certificate",
-                            Base64.getEncoder().encodeToString(stranger.getEncoded()));
-            cluster.client(
-                    "query",
-                    "-X",
-                    "POST",
-                    "-d",
-                    Json.mapper().writeValueAsString(entry),
-                    "/1.0/certificates");
-            awaitFindings(api, "CERT_LEFTOVER warning gone");
-
-            api.certificates().list().stream()
-                    .filter(one -> Set.of("gone", "m2").contains(one.name()))
-                    .forEach(one -> api.certificates().delete(one.fingerprint()));
-            awaitFindings(api, "CERT_MISSING error m2");
-        }
-    }
-
-    @Test
     @RealPileus
     void findsWhatIsWrongWithOurEngine() throws Exception {
         try (var cluster = PileusCluster.start(racks());
@@ -274,42 +191,6 @@ class HealthChecksIT {
                 "HALF_CREATED error pool:half",
                 "PRIVILEGED warning tied",
                 "METRICS_OPEN warning cluster");
-    }
-
-    private static void findsBackups(RealCluster cluster, ServerApi api)
-            throws InterruptedException {
-        cluster.client(
-                "query",
-                "--wait",
-                "-X",
-                "POST",
-                "-d",
-                "{\"name\":\"b\"}",
-                "/1.0/instances/lonely/backups");
-        awaitFindings(api, "BACKUP_PINS note lonely");
-        var image = FreshImage.read(api, HealthChecks.PARTS, NOTICED, TIME);
-        var many = Collections.nCopies(Surveyor.MOST_INSTANCES + 1, image.instances().getFirst());
-        assertThat(new Surveyor(api, NOTICED, TIME).backups(image, many))
-                .as("by the query for large clusters")
-                .containsEntry(new InstanceKey("default", "lonely"), 1);
-    }
-
-    private static void findsAFullPool(RealCluster cluster, ServerApi api) throws IOException {
-        var small = Files.createDirectory(cluster.root().resolve("small"));
-        Command.of("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", small.toString()).output();
-        try {
-            cluster.client(
-                    "storage", "create", "small", "dir", "--target", "m1", "source=" + small);
-            cluster.client("storage", "create", "small", "dir", "--target", "m2");
-            cluster.client("storage", "create", "small", "dir", "--target", "m3");
-            cluster.client("storage", "create", "small", "dir");
-            Files.write(small.resolve("filler"), new byte[1000 * 1024]);
-            awaitFindings(api, "POOL_FULL error small@m1");
-            Files.delete(small.resolve("filler"));
-            cluster.client("storage", "delete", "small");
-        } finally {
-            Command.of("umount", "--lazy", small.toString()).run();
-        }
     }
 
     private static void findsTroubledMembers(RealCluster cluster, ServerApi api)

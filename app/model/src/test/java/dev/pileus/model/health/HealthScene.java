@@ -38,6 +38,7 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A healthy cluster with its survey, which a test then breaks.
@@ -111,20 +112,23 @@ final class HealthScene {
         return this;
     }
 
+    /// Adds a warning that Incus 7 was recorded to give, with another status, member and entity.
     void warn(String type, String status, String member, String url) {
-        warnings.add(
-                new Warning(
-                        "u" + warnings.size(),
-                        type,
-                        status,
-                        "low",
-                        member,
-                        "",
-                        url,
-                        1,
-                        NOW,
-                        NOW,
-                        "it broke"));
+        var recorded =
+                Stream.of(HealthFault.FAILED_BOOT, HealthFault.FAST_CLOCK_WARNED)
+                        .map(fault ->
+                                FaultRecording.of(fault).metadata("/1.0/warnings?recursion=1"))
+                        .flatMap(JsonNode::valueStream)
+                        .filter(one -> one.get("type").asString().equals(type))
+                        .map(ObjectNode.class::cast)
+                        .findFirst()
+                        .orElseThrow();
+        recorded.put("uuid", "u" + warnings.size())
+                .put("status", status)
+                .put("location", member)
+                .put("project", "")
+                .put("entity_url", url);
+        warnings.add(Json.mapper().treeToValue(recorded, Warning.class));
     }
 
     ClusterImage image() {

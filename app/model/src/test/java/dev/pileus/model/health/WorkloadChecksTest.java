@@ -6,10 +6,8 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.Json;
 import dev.pileus.api.Network;
 import dev.pileus.api.StatusCode;
-import dev.pileus.api.Warning;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.InstanceRequest;
@@ -147,6 +145,14 @@ class WorkloadChecksTest {
     }
 
     @Test
+    void anInstanceThatAwaitsItsTurnDuringABootIsNoFailedStart() {
+        cluster.scene.add(Guest.stopped("db").with(Instance.LAST_POWER, "RUNNING"));
+        cluster.warn("Network unavailable", "new", "m2", "");
+
+        assertThat(cluster.outcome(CheckCode.AUTOSTART_FAILED)).isEqualTo("passed");
+    }
+
+    @Test
     void poolFullLeavesOutObjectPools() {
         cluster.pools.add(HealthScene.pool("s3", "cephobject", "Created"));
         assertThat(cluster.outcome(CheckCode.POOL_FULL)).isEqualTo("passed");
@@ -172,24 +178,7 @@ class WorkloadChecksTest {
 
     @Test
     void reportsAnUnavailableNetworkThatTheWarningDoesNotName() {
-        // Recorded from Incus 7.0 in the scenario of UnavailableNetworkIT.
-        var recorded =
-                """
-                {
-                  "count": 1,
-                  "entity_url": "",
-                  "first_seen_at": "2026-12-28T00:39:55.200434646Z",
-                  "last_message": "Failed starting: Parent interface \\"hl19102m2\\" not found",
-                  "last_seen_at": "2026-12-28T00:39:55.200434646Z",
-                  "location": "m2",
-                  "project": "default",
-                  "severity": "high",
-                  "status": "new",
-                  "type": "Network unavailable",
-                  "uuid": "de975157-3a4e-4ef1-84ab-1a65280cff5c"
-                }
-                """;
-        cluster.warnings.add(Json.mapper().readValue(recorded, Warning.class));
+        cluster.warn("Network unavailable", "new", "m2", "");
         assertThat(cluster.outcome(CheckCode.HALF_CREATED)).isEqualTo("error network@m2");
         assertThat(said(cluster.finding(CheckCode.HALF_CREATED).message()))
                 .startsWith("A network is unavailable. It does not start on m2: ");
