@@ -2,6 +2,7 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.health.DomainCapacity;
+import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -33,7 +34,7 @@ final class CapacityTable {
 
     private final Messages messages;
     private final HealthRows rows;
-    private List<DomainCapacity> domains = List.of();
+    private List<CapacityRow> domains = List.of();
     private int shown = PAGE;
 
     CapacityTable(Messages messages, VBox box) {
@@ -42,14 +43,15 @@ final class CapacityTable {
         box.setSpacing(9);
     }
 
-    void show(List<DomainCapacity> newest) {
+    void show(List<CapacityRow> newest) {
         domains =
                 newest.size() <= PAGE
                         ? newest
                         : newest.stream()
                                 .sorted(
-                                        Comparator.comparingInt(
-                                                one -> WORST_FIRST.indexOf(one.ifItFails().tone())))
+                                        Comparator.comparingInt(one ->
+                                                WORST_FIRST.indexOf(
+                                                        one.capacity().ifItFails().tone())))
                                 .toList();
         draw();
     }
@@ -85,14 +87,15 @@ final class CapacityTable {
         rows.commit();
     }
 
-    private void add(DomainCapacity domain) {
+    private void add(CapacityRow row) {
+        var domain = row.capacity();
         var memory =
                 messages.text(
                         Phrase.of(
                                 "health.capacity.memory",
                                 new Phrase.Bytes(domain.memoryUsed()),
                                 new Phrase.Bytes(domain.memoryTotal())));
-        var cpu = messages.text("health.capacity.cpu", domain.processorShare().orElse(-1));
+        var cpu = messages.text("health.capacity.cpu", row.load().orElse(-1));
         var outcome = domain.ifItFails();
         rows.add(
                 List.of(domain.domain(), memory, cpu, outcome),
@@ -102,7 +105,7 @@ final class CapacityTable {
                     return line(
                             name,
                             bar(domain.memoryShare(), memory),
-                            bar(domain.processorShare(), cpu),
+                            bar(row.load(), cpu),
                             outcome(domain));
                 });
     }
@@ -125,7 +128,7 @@ final class CapacityTable {
         if (share.isEmpty()) {
             return HealthRows.label(messages.text("health.capacity.untold"), "health-detail");
         }
-        var bar = new ProgressBar(share.getAsDouble());
+        var bar = new ProgressBar(Math.min(1, share.getAsDouble()));
         ToneStyle.paint(bar, share.getAsDouble() > BUSY ? Tone.DANGER : Tone.ACCENT);
         bar.setMaxWidth(Double.MAX_VALUE);
         bar.setPrefHeight(8);
@@ -135,7 +138,7 @@ final class CapacityTable {
         HBox.setHgrow(bar, Priority.ALWAYS);
         var percent =
                 HealthRows.label(messages.quantities().share(share.getAsDouble()), "health-code");
-        percent.setMinWidth(34);
+        percent.setMinWidth(48);
         var cell = new HBox(8, bar, percent);
         cell.setAlignment(Pos.CENTER_LEFT);
         return cell;

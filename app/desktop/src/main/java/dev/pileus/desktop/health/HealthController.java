@@ -60,7 +60,7 @@ final class HealthController {
                     checkList.show(
                             checked.filter(HealthState.Checked::settled)
                                     .map(HealthState.Checked::report));
-                    table.show(report.map(Assessment::capacity).orElse(List.of()));
+                    table.show(report.map(Assessment::capacityRows).orElse(List.of()));
                     var trouble = checked.flatMap(HealthState.Checked::notice);
                     notice.setText(trouble.map(messages::text).orElse(""));
                     HealthRows.showIf(notice, trouble.isPresent());

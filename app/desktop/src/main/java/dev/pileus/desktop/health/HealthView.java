@@ -174,8 +174,16 @@ final class HealthView {
         };
     }
 
-    private static Pill pill(Assessment report) {
+    static Pill pill(Assessment report) {
         var hint = Phrase.of("health.pill.hint", report.headline(), report.tally());
+        var overloaded = report.overloaded();
+        if (report.verdict() == HealthReport.Verdict.FINE && !overloaded.isEmpty()) {
+            return new Pill(
+                    Tone.CAUTION,
+                    Phrase.of("health.pill.overloaded", Phrase.firstOf(overloaded, 2, ", ")),
+                    Phrase.of("health.heading.cpu"),
+                    hint);
+        }
         return switch (report.verdict()) {
             case ERRORS, WARNINGS ->
                     new Pill(

@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.store.ClusterImage;
@@ -121,6 +122,7 @@ public final class HealthChecks {
             }
         }
         findings.sort(ORDER);
+        var domains = DomainCapacity.of(image);
         return new Assessment(
                 now,
                 findings,
@@ -128,6 +130,7 @@ public final class HealthChecks {
                 passed,
                 notApplicable,
                 List.of(),
-                DomainCapacity.of(image));
+                domains,
+                domains.stream().map(one -> CapacityRow.of(one, image)).toList());
     }
 }

@@ -165,6 +165,7 @@ public final class MuteBook {
                 report.passed(),
                 report.notApplicable(),
                 muted,
-                report.capacity());
+                report.capacity(),
+                report.capacityRows());
     }
 }

@@ -25,7 +25,8 @@ public record Assessment(
         List<CheckId> passed,
         List<Skipped> notApplicable,
         List<Muted> muted,
-        List<DomainCapacity> capacity) {
+        List<DomainCapacity> capacity,
+        List<CapacityRow> capacityRows) {
     public Assessment {
         findings = List.copyOf(findings);
         unchecked = List.copyOf(unchecked);
@@ -33,6 +34,24 @@ public record Assessment(
         notApplicable = List.copyOf(notApplicable);
         muted = List.copyOf(muted);
         capacity = List.copyOf(capacity);
+        capacityRows = List.copyOf(capacityRows);
+    }
+
+    /// Creates an assessment without the lines of the capacity table.
+    public Assessment(
+            Instant checkedAt,
+            List<CheckFinding> findings,
+            List<Skipped> unchecked,
+            List<CheckId> passed,
+            List<Skipped> notApplicable,
+            List<Muted> muted,
+            List<DomainCapacity> capacity) {
+        this(checkedAt, findings, unchecked, passed, notApplicable, muted, capacity, List.of());
+    }
+
+    /// Returns the members with more load than processors. That passes too quickly to be a finding.
+    public List<String> overloaded() {
+        return capacityRows.stream().flatMap(row -> row.overloaded().stream()).toList();
     }
 
     /// A health check that did not run, or could check only part of the cluster, with the reason.

@@ -1,0 +1,67 @@
+package dev.pileus.desktop.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.internal.CapacityRow;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.Test;
+
+class CapacityRowsTest {
+    private final ClusterImage idle = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").image();
+
+    private static List<CapacityRow> rows(ClusterImage image) {
+        return HealthChecks.assess(image, HealthSurvey.NONE, image.takenAt()).capacityRows();
+    }
+
+    @Test
+    void anOverloadIsNeitherCappedNorHealthy() {
+        var load = new MemberLoad(OptionalDouble.of(25), 2, 1, 4, Optional.empty(), Map.of());
+        var busy =
+                new MemberImage(
+                        idle.members().getFirst().member(),
+                        Optional.of(load),
+                        List.of(),
+                        Optional.empty());
+        var rows =
+                rows(
+                        new ClusterImage(
+                                idle.takenAt(),
+                                idle.link(),
+                                idle.server(),
+                                idle.cluster(),
+                                List.of(busy),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                idle.definitions()));
+        var fine =
+                new Assessment(
+                        idle.takenAt(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        rows);
+
+        assertThat(rows.getFirst().load()).hasValue(12.5);
+        assertThat(HealthView.pill(fine).text())
+                .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
+    }
+}
