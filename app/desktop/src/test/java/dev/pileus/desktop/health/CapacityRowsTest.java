@@ -2,10 +2,12 @@ package dev.pileus.desktop.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.health.DomainCapacity;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CapacityRow;
+import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
@@ -63,5 +65,14 @@ class CapacityRowsTest {
         assertThat(rows.getFirst().load()).hasValue(12.5);
         assertThat(HealthView.pill(fine).text())
                 .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
+    }
+
+    @Test
+    void listsMembersIfThereAreNoFailureDomains() {
+        assertThat(rows(idle))
+                .extracting(CapacityRow::capacity)
+                .noneMatch(one -> one.quorum() == Quorum.State.LOST)
+                .extracting(DomainCapacity::domain)
+                .containsExactly("m1", "m2", "m3");
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The memory and CPU usage of a failure domain, and the effect of its loss on the quorum and the
@@ -55,12 +57,22 @@ public record DomainCapacity(
 
     /// Returns the capacity of each failure domain, by name.
     public static List<DomainCapacity> of(ClusterImage image) {
+        return groupedBy(image, member -> member.member().failureDomain());
+    }
+
+    /// Returns the lines of the capacity table. The loss of the only domain says nothing, so its
+    /// members are listed instead.
+    static List<CapacityRow> rows(ClusterImage image, List<DomainCapacity> domains) {
+        return (domains.size() == 1 ? groupedBy(image, MemberImage::name) : domains)
+                .stream().map(one -> CapacityRow.of(one, image)).toList();
+    }
+
+    private static List<DomainCapacity> groupedBy(
+            ClusterImage image, Function<MemberImage, String> group) {
         var domains = new TreeMap<String, List<MemberImage>>();
         image.members()
                 .forEach(one ->
-                        domains.computeIfAbsent(
-                                        one.member().failureDomain(), _ -> new ArrayList<>())
-                                .add(one));
+                        domains.computeIfAbsent(group.apply(one), _ -> new ArrayList<>()).add(one));
         var estimate = new HeadroomEstimate(image);
         var now = Quorum.of(image);
         return domains.entrySet().stream()

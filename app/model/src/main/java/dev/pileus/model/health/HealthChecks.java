@@ -3,7 +3,6 @@ package dev.pileus.model.health;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.store.ClusterImage;
@@ -131,6 +130,6 @@ public final class HealthChecks {
                 notApplicable,
                 List.of(),
                 domains,
-                domains.stream().map(one -> CapacityRow.of(one, image)).toList());
+                DomainCapacity.rows(image, domains));
     }
 }
