@@ -108,11 +108,14 @@ public final class PlanRunner {
             throw thrown;
         }
         if (!outcome.isDone()) {
-            var reason = outcome.remarks().getFirst();
             events.publish(
-                    failure(plan)
-                            .withDetail(reason.headline())
-                            .withError(ErrorTexts.reason(reason.detail())));
+                    outcome.remarks().stream()
+                            .findFirst()
+                            .map(reason ->
+                                    failure(plan)
+                                            .withDetail(reason.headline())
+                                            .withError(ErrorTexts.reason(reason.detail())))
+                            .orElseGet(() -> failure(plan)));
         } else if (plan instanceof HostChange) {
             events.publish(
                     WorkEvent.of(

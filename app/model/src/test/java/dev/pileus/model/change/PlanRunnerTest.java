@@ -7,6 +7,8 @@ import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,6 +73,29 @@ class PlanRunnerTest {
             assertThat(outcome.isDone()).isEqualTo(runs);
             assertThat(begun.isEmpty()).isNotEqualTo(runs);
             assertThat(outcome.remarks().getFirst().tone()).isEqualTo(runs ? Tone.OK : Tone.DANGER);
+        }
+    }
+
+    @Test
+    void returnsAFailureThatGivesNoReason() {
+        var failed = PlannedChange.Outcome.failed(List.of());
+        var plan =
+                new PlannedChange() {
+                    @Override
+                    public PlanSheet sheet(Messages messages) {
+                        return PLAIN.sheet(messages);
+                    }
+
+                    @Override
+                    public PlannedChange.Outcome run(
+                            PlanRunner.Permit permit, PlannedChange.Progress progress) {
+                        return failed;
+                    }
+                };
+        try (var server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")))) {
+            var runner = new PlanRunner(server, () -> ConnectionMark.NONE);
+            assertThat(runner.run(plan, Consent.to(plan), new Rows(new ArrayList<>())))
+                    .isEqualTo(failed);
         }
     }
 
