@@ -192,7 +192,12 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             grounds.add(
                     new Ground.Uncertain(List.of(new StartRisk(cause, unplaced, others).doubt())));
         }
-        return risks.isEmpty() && unplaced.isEmpty() ? Answer.AFTER_EVACUATION : Answer.UNKNOWN;
+        // Only its warnings tell that a target has lost a pool or a network.
+        var unwarned = Doubt.about(image, Part.WARNINGS);
+        unwarned.ifPresent(doubt -> grounds.add(new Ground.Uncertain(List.of(doubt))));
+        return risks.isEmpty() && unplaced.isEmpty() && unwarned.isEmpty()
+                ? Answer.AFTER_EVACUATION
+                : Answer.UNKNOWN;
     }
 
     private static List<InstanceKey> which(EvacuationPlan plan, UserImpact meanwhile) {
