@@ -10,6 +10,7 @@ import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.internal.Availability;
 import dev.pileus.model.store.internal.Availability.Kind;
 import dev.pileus.model.store.internal.Availability.State;
@@ -210,6 +211,65 @@ class StartForecastTest {
         assertThat(risks(scene.add(db.in("blue").on("m2")).image())).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"bridged, AFTER_EVACUATION", "physical, UNKNOWN"})
+    void aRunningInstanceProvesAnInterfaceThatItShares(String type, SafeToReboot.Answer answer) {
+        var db = forced("type=nic", "nictype=" + type, "parent=br0");
+        assertThat(verdict(scene.add(db).add(db.in("blue").on("m2")))).isEqualTo(answer);
+    }
+
+    @Test
+    void onlyARiskOnItsTargetMakesTheVerdictUnknown() {
+        scene.add(guest("db").vm().with("limits.memory", "32GiB"));
+        assertThat(verdict(scene.uses("m3", 126, 1)))
+                .isEqualTo(SafeToReboot.Answer.AFTER_EVACUATION);
+        var image = scene.uses("m2", 126, 1).image();
+        assertThat(verdict(scene)).isEqualTo(SafeToReboot.Answer.UNKNOWN);
+        assertThat(SafeToReboot.of(image, "m1").grounds())
+                .contains(
+                        new SafeToReboot.Ground.Uncertain(
+                                List.of(StartRisk.in(evacuation(image)).getFirst().doubt())));
+    }
+
+    @Test
+    void unreadWarningsMayHideAnUnavailablePool() {
+        scene.unread(UnreadPart.Part.WARNINGS, "database is locked");
+        assertThat(verdict(scene)).isEqualTo(SafeToReboot.Answer.NOW);
+        assertThat(verdict(scene.add(guest("db")))).isEqualTo(SafeToReboot.Answer.UNKNOWN);
+    }
+
+    @Test
+    void aSourceWithoutFiguresDoesNotExcuseItsTarget() {
+        var partly =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").uses("m3", 1, 1).add(guest("db"));
+        assertThat(risks(partly.image())).containsExactly("UNREAD memoryUnread [m2]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tcp:192.0.2.1:80, UNKNOWN",
+        "tcp:127.0.0.1:80, AFTER_EVACUATION",
+        "udp:[::]:53, AFTER_EVACUATION",
+        "unix:@web, AFTER_EVACUATION"
+    })
+    void aProxyMayListenOnAnAddressThatItsTargetLacks(String listen, SafeToReboot.Answer answer) {
+        assertThat(verdict(scene.add(forced("type=proxy", "listen=" + listen)))).isEqualTo(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'tcp:0.0.0.0:443,80', 1",
+        "tcp:0.0.0.0:70-90, 1",
+        "tcp:192.0.2.2:80, 1",
+        "tcp:0.0.0.0:81-90, 0",
+        "udp:0.0.0.0:80, 0"
+    })
+    void listenAddressesConflictIfTheyOverlap(String taken, int risks) {
+        scene.add(forced("type=proxy", "listen=tcp:0.0.0.0:80"))
+                .add(forced("type=proxy", "listen=" + taken).in("blue").on("m2"));
+        assertThat(risks(scene.image())).hasSize(risks);
+    }
+
     @Test
     void aListenAddressCanBeTaken() {
         var db = forced("type=proxy", "listen=tcp:0.0.0.0:80");
@@ -295,6 +355,10 @@ class StartForecastTest {
 
     private static ClusterImage observed(ClusterImage image, Availability.Item item, State state) {
         return Observations.add(image, new Availability(Map.of(item, state)));
+    }
+
+    private static SafeToReboot.Answer verdict(Scene cluster) {
+        return SafeToReboot.of(cluster.image(), "m1").answer();
     }
 
     private static EvacuationPlan evacuation(ClusterImage image) {

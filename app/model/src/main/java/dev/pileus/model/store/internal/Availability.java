@@ -3,6 +3,8 @@ package dev.pileus.model.store.internal;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Whether single members can use pools, networks, host interfaces and QEMU. The cluster-wide lists
@@ -36,14 +38,31 @@ public record Availability(Map<Item, State> states) {
     /// @param project empty unless it is a network
     public record Item(String member, Kind kind, String project, String name) {}
 
-    public static State ofPool(ClusterImage image, String member, String pool) {
-        return find(image, new Item(member, Kind.POOL, "", pool))
-                .orElseGet(() -> unasked(image, member, POOL_WARNING));
-    }
+    /// Finds the states of pools and networks, without a search of the warnings for each.
+    public static final class Lookup {
+        private final ClusterImage image;
+        private final Set<String> withPoolWarning;
+        private final Set<String> withNetworkWarning;
 
-    public static State ofNetwork(ClusterImage image, String member, String project, String name) {
-        return find(image, new Item(member, Kind.NETWORK, project, name))
-                .orElseGet(() -> unasked(image, member, NETWORK_WARNING));
+        public Lookup(ClusterImage image) {
+            this.image = image;
+            withPoolWarning = warned(image, POOL_WARNING).collect(Collectors.toSet());
+            withNetworkWarning = warned(image, NETWORK_WARNING).collect(Collectors.toSet());
+        }
+
+        public State ofPool(String member, String pool) {
+            return state(new Item(member, Kind.POOL, "", pool), withPoolWarning);
+        }
+
+        public State ofNetwork(String member, String project, String name) {
+            return state(new Item(member, Kind.NETWORK, project, name), withNetworkWarning);
+        }
+
+        /// Falls back on the warning that a member renews while something is unavailable.
+        private State state(Item item, Set<String> warned) {
+            return find(image, item)
+                    .orElse(warned.contains(item.member()) ? State.UNKNOWN : State.AVAILABLE);
+        }
     }
 
     public static State ofInterface(ClusterImage image, String member, String name) {
@@ -60,11 +79,6 @@ public record Availability(Map<Item, State> states) {
                 .filter(one -> one.type().equals(type) && !one.status().equals("resolved"))
                 .map(one -> one.location())
                 .distinct();
-    }
-
-    /// Judges by the warning that a member renews every minute while something is unavailable.
-    private static State unasked(ClusterImage image, String member, String warning) {
-        return warned(image, warning).anyMatch(member::equals) ? State.UNKNOWN : State.AVAILABLE;
     }
 
     private static Optional<State> find(ClusterImage image, Item item) {

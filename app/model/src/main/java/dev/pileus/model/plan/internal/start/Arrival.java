@@ -2,6 +2,7 @@ package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -9,7 +10,16 @@ import java.util.stream.Stream;
 /// An instance that is copied to a member, started there, or both.
 ///
 /// @param target the instance's own member if it only starts
-record Arrival(Instance instance, String target, ArrivalMode mode) {
+/// @param required the devices without which the instance does not start, sorted by name
+record Arrival(Instance instance, String target, ArrivalMode mode, List<Device> required) {
+    Arrival(Instance instance, String target, ArrivalMode mode) {
+        this(instance, target, mode, Device.of(instance).filter(Device::isRequired).toList());
+    }
+
+    Arrival on(String member) {
+        return new Arrival(instance, member, mode, required);
+    }
+
     boolean moves() {
         return !target.equals(instance.location());
     }
@@ -23,9 +33,8 @@ record Arrival(Instance instance, String target, ArrivalMode mode) {
         return mode != ArrivalMode.STOPPED;
     }
 
-    /// Returns the devices without which the instance does not start, sorted by name.
     Stream<Device> devices() {
-        return Device.of(instance).filter(Device::isRequired);
+        return required.stream();
     }
 
     Stream<Device> devices(String type) {
@@ -46,6 +55,24 @@ record Arrival(Instance instance, String target, ArrivalMode mode) {
 
         String type() {
             return get("type");
+        }
+
+        /// Returns the host's path or IP address that the device needs; empty if it names none.
+        String hostResource() {
+            if (type().equals("proxy")) {
+                return ListenAddress.of(this)
+                        .filter(ListenAddress::isOfOneHost)
+                        .map(ListenAddress::host)
+                        .orElse("");
+            }
+            var source = get("source");
+            var path = source.isEmpty() && type().startsWith("unix-") ? get("path") : source;
+            return path.startsWith("/") ? path : "";
+        }
+
+        /// Returns the parent interface of a NIC that leaves it on the host; otherwise empty.
+        String sharedParent() {
+            return type().equals("nic") && !get("nictype").equals("physical") ? get("parent") : "";
         }
 
         boolean isRoot() {

@@ -1,22 +1,41 @@
 package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.api.Project;
+import dev.pileus.api.StoragePool;
 import dev.pileus.model.plan.internal.start.Arrival.Device;
 import dev.pileus.model.plan.internal.start.StartRisk.Cause;
 import dev.pileus.model.store.ClusterImage;
 import java.net.URI;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the volumes of local pools that an instance needs and its target lacks. A volume of the
 /// same name on the target satisfies the server.
-record AttachedVolumeCheck(ClusterImage image) implements StartCheck {
+final class AttachedVolumeCheck implements StartCheck {
     private static final String CUSTOM = "/volumes/custom/";
+
+    private final ClusterImage image;
+    private final Map<String, Set<LocalVolume>> byPool = new HashMap<>();
+
+    private record LocalVolume(String project, String name, String member) {}
+
+    AttachedVolumeCheck(ClusterImage image) {
+        this.image = image;
+    }
 
     @Override
     public boolean coversCopy() {
         return image.capabilities().checksVolumesBeforeMove();
+    }
+
+    @Override
+    public boolean concerns(Arrival arrival) {
+        return arrival.devices("disk").anyMatch(disk -> !disk.migrates());
     }
 
     @Override
@@ -35,30 +54,41 @@ record AttachedVolumeCheck(ClusterImage image) implements StartCheck {
                 .pool(disk.get("pool"))
                 .filter(pool -> !image.capabilities().isShared(pool))
                 .filter(pool ->
-                        pool.usedBy().stream()
-                                .noneMatch(
-                                        url -> names(url, project, volume(disk), arrival.target())))
+                        !volumes(pool)
+                                .contains(new LocalVolume(project, volume(disk), arrival.target())))
                 .isPresent();
     }
 
-    private static boolean names(String url, String project, String volume, String member) {
-        if (!url.contains(CUSTOM)) {
-            return false;
-        }
+    private Set<LocalVolume> volumes(StoragePool pool) {
+        return byPool.computeIfAbsent(
+                pool.name(),
+                _ ->
+                        pool.usedBy().stream()
+                                .filter(url -> url.contains(CUSTOM))
+                                .flatMap(url -> parse(url).stream())
+                                .collect(Collectors.toSet()));
+    }
+
+    private static Optional<LocalVolume> parse(String url) {
         try {
             var uri = URI.create(url);
-            var query = List.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1));
-            var owner =
-                    query.stream()
-                            .filter(one -> one.startsWith("project="))
-                            .findFirst()
-                            .orElse("project=" + Project.DEFAULT);
-            return String.valueOf(uri.getPath()).endsWith(CUSTOM + volume)
-                    && query.contains("target=" + member)
-                    && owner.equals("project=" + project);
+            var name = String.valueOf(uri.getPath()).replaceFirst(".*" + CUSTOM, "");
+            return parameter(uri, "target=")
+                    .map(member ->
+                            new LocalVolume(
+                                    parameter(uri, "project=").orElse(Project.DEFAULT),
+                                    name,
+                                    member));
         } catch (IllegalArgumentException malformed) {
-            return false;
+            return Optional.empty();
         }
+    }
+
+    private static Optional<String> parameter(URI uri, String prefix) {
+        return Stream.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1))
+                .filter(one -> one.startsWith(prefix))
+                .map(one -> one.substring(prefix.length()))
+                .findFirst();
     }
 
     /// Returns the volume's name, without the path inside it that a source may add.

@@ -9,17 +9,19 @@ import java.util.stream.Stream;
 /// fewest instances, whatever its free memory.
 final class FreeMemoryCheck implements StartCheck {
     private final MemoryEstimate memory;
+    private final boolean reported;
     private final Map<String, Long> reserved = new HashMap<>();
 
     FreeMemoryCheck(MemoryEstimate memory) {
         this.memory = memory;
+        reported = memory.isReported();
     }
 
     @Override
     public Stream<Cause> check(Arrival arrival) {
         var free = memory.free(arrival.target());
         if (free.isEmpty()) {
-            return memory.free(arrival.instance().location()).isPresent()
+            return reported
                     ? Stream.of(Cause.unread("plan.start.memoryUnread", ""))
                     : Stream.empty();
         }

@@ -17,10 +17,13 @@ record HypervisorCheck(ClusterImage image) implements StartCheck {
     }
 
     @Override
+    public boolean concerns(Arrival arrival) {
+        return arrival.instance().isVirtualMachine();
+    }
+
+    @Override
     public Stream<Cause> check(Arrival arrival) {
-        if (!arrival.instance().isVirtualMachine()) {
-            return Stream.empty();
-        }
+
         if (Availability.lacksQemu(image, arrival.target())) {
             var cause = Cause.certain("plan.start.qemu", "");
             return Stream.of(arrival.moves() ? cause.duringCopy() : cause);

@@ -45,6 +45,11 @@ public final class MemoryEstimate {
                 .findFirst();
     }
 
+    /// Returns whether any member reports its memory.
+    boolean isReported() {
+        return image.members().stream().anyMatch(one -> load(one.name()).isPresent());
+    }
+
     /// Returns the full limit for a virtual machine. A running container needs what it was measured
     /// to use, or else a share of the memory in use on its member. Nothing tells what a stopped one
     /// will use, so it counts as 0.

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /// Finds the networks of an instance that are down on its target, and the host interfaces that are
 /// missing there.
-record NetworkStatusCheck(ClusterImage image) implements StartCheck {
+record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, HostUsage usage)
+        implements StartCheck {
     @Override
     public Stream<Cause> check(Arrival arrival) {
         var project = image.definitions().home(arrival.instance().project(), "features.networks");
@@ -20,7 +21,7 @@ record NetworkStatusCheck(ClusterImage image) implements StartCheck {
     }
 
     private Stream<Cause> network(String target, String project, String name) {
-        return switch (Availability.ofNetwork(image, target, project, name)) {
+        return switch (availability.ofNetwork(target, project, name)) {
             case AVAILABLE -> Stream.empty();
             case MISSING -> Stream.of(Cause.certain("plan.start.networkParent", name));
             case UNKNOWN -> Stream.of(Cause.unread("plan.start.statusUnread", name));
@@ -47,7 +48,7 @@ record NetworkStatusCheck(ClusterImage image) implements StartCheck {
             case AVAILABLE -> Stream.empty();
             case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.interface", name));
             case UNKNOWN ->
-                    arrival.isHome()
+                    arrival.isHome() || usage.includes(arrival.target(), name)
                             ? Stream.empty()
                             : Stream.of(Cause.possible(HostDeviceCheck.UNSEEN, name));
         };

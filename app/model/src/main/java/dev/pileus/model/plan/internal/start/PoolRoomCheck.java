@@ -29,6 +29,7 @@ final class PoolRoomCheck implements StartCheck {
     private final Map<Place, Long> reserved = new HashMap<>();
     private final Map<Place, Unmeasured> unmeasured = new HashMap<>();
     private final Map<Route, Integer> sent = new HashMap<>();
+    private final Map<String, String> hosts = new HashMap<>();
 
     private record Place(String member, String pool) {}
 
@@ -83,7 +84,7 @@ final class PoolRoomCheck implements StartCheck {
 
     private Optional<Route> route(Arrival arrival) {
         return image.definitions()
-                .pool(rootPool(arrival.instance()))
+                .pool(rootPool(arrival.devices()))
                 .filter(pool -> arrival.moves() && !image.capabilities().isShared(pool))
                 .map(pool ->
                         new Route(
@@ -111,7 +112,7 @@ final class PoolRoomCheck implements StartCheck {
     private Unmeasured unmeasured(Place place) {
         var sizes =
                 residents.getOrDefault(place.member(), List.of()).stream()
-                        .filter(one -> rootPool(one).equals(place.pool()))
+                        .filter(one -> rootPool(Device.of(one)).equals(place.pool()))
                         .map(this::measured)
                         .toList();
         long used = usage(place).map(MemberState.Usage::used).orElse(0L);
@@ -128,8 +129,12 @@ final class PoolRoomCheck implements StartCheck {
     }
 
     private String host(Place place) {
-        var url = image.member(place.member()).map(one -> one.member().url()).orElse("");
-        return url.replaceFirst(":\\d+$", "");
+        return hosts.computeIfAbsent(
+                place.member(),
+                name ->
+                        image.member(name)
+                                .map(one -> one.member().url().replaceFirst(":\\d+$", ""))
+                                .orElse(""));
     }
 
     private long measured(Instance instance) {
@@ -143,11 +148,7 @@ final class PoolRoomCheck implements StartCheck {
                 .filter(usage -> usage.total() > 0);
     }
 
-    private static String rootPool(Instance instance) {
-        return Device.of(instance)
-                .filter(Device::isRoot)
-                .map(root -> root.get("pool"))
-                .findFirst()
-                .orElse("");
+    private static String rootPool(Stream<Device> devices) {
+        return devices.filter(Device::isRoot).map(root -> root.get("pool")).findFirst().orElse("");
     }
 }

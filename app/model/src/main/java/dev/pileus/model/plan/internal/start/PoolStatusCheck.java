@@ -1,12 +1,11 @@
 package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.model.plan.internal.start.StartRisk.Cause;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.internal.Availability;
 import java.util.stream.Stream;
 
 /// Finds the pools of an instance that its target could not mount.
-record PoolStatusCheck(ClusterImage image) implements StartCheck {
+record PoolStatusCheck(Availability.Lookup availability) implements StartCheck {
     @Override
     public boolean coversCopy() {
         return true;
@@ -25,7 +24,7 @@ record PoolStatusCheck(ClusterImage image) implements StartCheck {
     }
 
     private Stream<Cause> check(String target, String pool) {
-        return switch (Availability.ofPool(image, target, pool)) {
+        return switch (availability.ofPool(target, pool)) {
             case AVAILABLE -> Stream.empty();
             case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.pool", pool));
             case UNKNOWN -> Stream.of(Cause.unread("plan.start.statusUnread", pool));

@@ -14,10 +14,14 @@ record RestoreBackupCheck(ClusterImage image) implements StartCheck {
     }
 
     @Override
+    public boolean concerns(Arrival arrival) {
+        return EvacuatedBackups.exist(image, arrival.instance());
+    }
+
+    @Override
     public Stream<Cause> check(Arrival arrival) {
         return image.member(arrival.target()).stream()
                 .filter(one -> one.condition().inMaintenance() && arrival.moves())
-                .filter(_ -> EvacuatedBackups.exist(image, arrival.instance()))
                 .map(_ -> Cause.certain("plan.start.backups", "").duringCopy());
     }
 }

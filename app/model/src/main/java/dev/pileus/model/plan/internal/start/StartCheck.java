@@ -8,6 +8,12 @@ interface StartCheck {
     /// Returns what stands against the arrival.
     Stream<Cause> check(Arrival arrival);
 
+    /// Returns whether the check can find anything for the instance, on any target. Spares the
+    /// check on each of many targets.
+    default boolean concerns(Arrival arrival) {
+        return true;
+    }
+
     /// Counts an arrival towards later checks, once its own have run.
     default void reserve(Arrival arrival) {}
 

@@ -6,6 +6,7 @@ import dev.pileus.model.plan.internal.start.StartRisk.Cause;
 import dev.pileus.model.plan.internal.start.StartRisk.Stage;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.internal.Availability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Runs every [StartCheck] for a series of arrivals, each of which takes memory and room from the
 /// later ones. Not thread-safe.
@@ -49,14 +49,16 @@ public final class StartForecast {
         this.image = image;
         var residents = image.instancesByMember();
         residents.forEach((member, instances) -> counts.put(member, instances.size()));
+        var availability = new Availability.Lookup(image);
+        var usage = new HostUsage(residents);
         checks =
                 List.of(
-                        new PoolStatusCheck(image),
+                        new PoolStatusCheck(availability),
                         new PoolRoomCheck(image, residents),
                         new AttachedVolumeCheck(image),
                         new RestoreBackupCheck(image),
-                        new NetworkStatusCheck(image),
-                        new HostDeviceCheck(residents),
+                        new NetworkStatusCheck(image, availability, usage),
+                        new HostDeviceCheck(usage),
                         new ProxyPortCheck(residents),
                         new ArchitectureCheck(image),
                         new HypervisorCheck(image),
@@ -72,10 +74,16 @@ public final class StartForecast {
         if (likeliest.isEmpty()) {
             return Prospect.SUCCEEDS;
         }
+        var expected = new Arrival(instance, likeliest.get(), mode);
+        var applying =
+                checks.stream()
+                        .filter(check ->
+                                (expected.runs() || check.coversCopy()) && check.concerns(expected))
+                        .toList();
         var causes = new LinkedHashMap<Cause, List<String>>();
         var prospects = EnumSet.noneOf(Prospect.class);
         for (var target : targets) {
-            var there = causes(new Arrival(instance, target, mode));
+            var there = causes(expected.on(target), applying);
             there.forEach(
                     cause -> causes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(target));
             prospects.add(
@@ -90,10 +98,10 @@ public final class StartForecast {
                                 new Found(prospect.fails() ? cause : cause.doubted(), members),
                                 _ -> new ArrayList<>())
                         .add(InstanceKey.of(instance)));
-        var expected = new Arrival(instance, likeliest.get(), mode);
+
         if (prospect != Prospect.COPY_FAILS) {
             counts.merge(expected.target(), expected.moves() ? 1 : 0, Integer::sum);
-            applying(expected).forEach(check -> check.reserve(expected));
+            applying.forEach(check -> check.reserve(expected));
         }
         return prospect;
     }
@@ -126,17 +134,13 @@ public final class StartForecast {
         };
     }
 
-    private List<Cause> causes(Arrival arrival) {
-        return applying(arrival)
+    private static List<Cause> causes(Arrival arrival, List<StartCheck> applying) {
+        return applying.stream()
                 .flatMap(check -> check.check(arrival))
                 .map(cause -> arrival.mode() == ArrivalMode.LIVE ? cause.duringCopy() : cause)
                 .filter(cause -> arrival.runs() || cause.stage() == Stage.COPY)
                 .distinct()
                 .toList();
-    }
-
-    private Stream<StartCheck> applying(Arrival arrival) {
-        return checks.stream().filter(check -> arrival.runs() || check.coversCopy());
     }
 
     private static Prospect prospect(Cause cause) {

@@ -10,6 +10,11 @@ import java.util.stream.Stream;
 /// Finds the settings that servers accept on a running instance, but refuse at its next start.
 record StartSettingsCheck(Capabilities capabilities) implements StartCheck {
     @Override
+    public boolean concerns(Arrival arrival) {
+        return check(arrival).findAny().isPresent();
+    }
+
+    @Override
     public Stream<Cause> check(Arrival arrival) {
         var instance = arrival.instance();
         var needed = new ArrayList<String>();
