@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.store.internal.PlacementGroups;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,8 @@ class PlacementGroupTest {
         return Observations.add(
                 scene.image(),
                 new PlacementGroups(
+                        Instant.EPOCH,
+                        Set.of(),
                         Map.of(
                                 new PlacementGroups.Name("default", "g"),
                                 new PlacementGroups.Rule(spreads, strict))));

@@ -14,6 +14,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
+import dev.pileus.api.Warning;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -46,6 +47,7 @@ public final class Scene {
     private final List<Operation> operations = new ArrayList<>();
     private final List<Certificate> certificates = new ArrayList<>();
     private final List<UnreadPart> unread = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
     private Link link = new Link.Connected("https://m1:8443", true);
     private boolean clustered = true;
     private boolean restricted;
@@ -189,6 +191,15 @@ public final class Scene {
         return this;
     }
 
+    public Scene warning(String member, String type) {
+        warnings.add(
+                Json.mapper()
+                        .convertValue(
+                                Map.of("location", member, "type", type, "status", "new"),
+                                Warning.class));
+        return this;
+    }
+
     public Scene config(String key, String value) {
         serverConfig.put(key, value);
         return this;
@@ -306,7 +317,7 @@ public final class Scene {
                 List.of(),
                 instances,
                 operations,
-                List.of(),
+                warnings,
                 certificates,
                 unread,
                 new ClusterDefinitions(pools, networks, images, holders, profiles, projects),

@@ -3,15 +3,22 @@ package dev.pileus.model.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.internal.ApiObservers;
+import dev.pileus.model.store.internal.Availability;
 import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.store.internal.IdentityView.Extent;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.store.internal.PlacementGroups;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,12 +121,55 @@ class LxdObservationsTest {
                                 "config",
                                 Map.of("policy", "other", "rigor", "strict"))));
 
-        assertThat(Observations.of(read()).get(PlacementGroups.class))
+        assertThat(Observations.of(read()).get(PlacementGroups.class).map(PlacementGroups::rules))
                 .contains(
-                        new PlacementGroups(
-                                Map.of(
-                                        new PlacementGroups.Name("blue", "g"),
-                                        new PlacementGroups.Rule(true, true))));
+                        Map.of(
+                                new PlacementGroups.Name("blue", "g"),
+                                new PlacementGroups.Rule(true, true)));
+    }
+
+    @Test
+    void limitsTheRequestsWhenManyMembersWarnOfManyNetworks() throws InterruptedException {
+        var names = IntStream.range(0, 20).mapToObj(i -> "n" + i).toList();
+        var scene = Scene.of(Software.LXD_6_9, names.toArray(String[]::new));
+        names.forEach(
+                name -> scene.network(name, "bridge").warning(name, Availability.NETWORK_WARNING));
+        names.forEach(name -> lxd.answer("/1.0/networks/" + name, Map.of("status", "Unavailable")));
+        var states = new Availability.Lookup(observe(scene.image(), Instant.EPOCH));
+        assertThat(names.stream().mapToLong(name -> lxd.requestsTo("/1.0/networks/" + name)).sum())
+                .isEqualTo(120);
+        assertThat(states.ofNetwork("n0", "default", "n0"))
+                .isEqualTo(Availability.State.UNAVAILABLE);
+        assertThat(states.ofNetwork("n19", "default", "n0")).isEqualTo(Availability.State.UNKNOWN);
+    }
+
+    @Test
+    void readsPlacementGroupsAgainOnlyIfOneIsNewOrTheyAreOld() throws InterruptedException {
+        var path = "/1.0/placement-groups";
+        lxd.answer(path, List.of());
+        var scene =
+                Scene.of(Software.LXD_6_9, "m1")
+                        .add(Guest.running("a").with(PlacementGroups.KEY, "g"));
+        var image = observe(observe(scene.image(), Instant.EPOCH), Instant.ofEpochSecond(5));
+        assertThat(lxd.requestsTo(path)).isEqualTo(1);
+        observe(image, Instant.ofEpochSecond(20));
+        assertThat(lxd.requestsTo(path)).isEqualTo(2);
+        scene.add(Guest.running("b").with(PlacementGroups.KEY, "h"));
+        observe(image.withInstances(scene.image().instances()), Instant.ofEpochSecond(6));
+        assertThat(lxd.requestsTo(path)).isEqualTo(3);
+    }
+
+    private ClusterImage observe(ClusterImage image, Instant now) throws InterruptedException {
+        var observed = image;
+        try (var client = lxd.client()) {
+            for (var observer : ApiObservers.ALL) {
+                observed =
+                        Observations.add(
+                                observed,
+                                observer.observe(client, observed, InstantSource.fixed(now)));
+            }
+        }
+        return observed;
     }
 
     private ClusterImage read() throws InterruptedException {

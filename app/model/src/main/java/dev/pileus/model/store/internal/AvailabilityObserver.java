@@ -31,6 +31,9 @@ final class AvailabilityObserver implements ApiObserver {
     /// The most items that are read without a warning.
     private static final int MOST_UNWARNED = 120;
 
+    /// The most items that are read because of warnings; the others stay unknown.
+    private static final int MOST_WARNED = 120;
+
     private static final Set<String> ON_PARENT = Set.of("macvlan", "sriov");
 
     @Override
@@ -42,12 +45,10 @@ final class AvailabilityObserver implements ApiObserver {
     public Availability observe(ServerApi api, ClusterImage image, InstantSource time)
             throws InterruptedException {
         var byMember =
-                Stream.concat(warned(image), unwarned(image))
+                Stream.concat(
+                                answering(image, warned(image)).limit(MOST_WARNED),
+                                answering(image, unwarned(image)))
                         .distinct()
-                        .filter(item ->
-                                image.member(item.member())
-                                        .filter(MemberImage::answers)
-                                        .isPresent())
                         .collect(Collectors.groupingBy(Item::member));
         var states = new ConcurrentHashMap<Item, State>();
         ParallelReads.forEach(
@@ -67,6 +68,11 @@ final class AvailabilityObserver implements ApiObserver {
                     }
                 });
         return new Availability(states);
+    }
+
+    private static Stream<Item> answering(ClusterImage image, Stream<Item> items) {
+        return items.filter(
+                item -> image.member(item.member()).filter(MemberImage::answers).isPresent());
     }
 
     private static Stream<Item> warned(ClusterImage image) {

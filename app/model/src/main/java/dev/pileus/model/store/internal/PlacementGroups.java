@@ -5,21 +5,27 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart.Part;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The rules of the LXD placement groups that instances use. Omits those that could not be
-/// read or are not understood.
-public record PlacementGroups(Map<Name, Rule> rules) {
+/// The rules of the LXD placement groups that instances use. Omits those that could not be read or
+/// are not understood.
+///
+/// @param used the groups that instances named when the rules were read
+public record PlacementGroups(Instant at, Set<Name> used, Map<Name, Rule> rules) {
     /// The key by which an instance names its group.
     public static final String KEY = "placement.group";
 
     public PlacementGroups {
+        used = Set.copyOf(used);
         rules = Map.copyOf(rules);
     }
 
@@ -59,6 +65,9 @@ public record PlacementGroups(Map<Name, Rule> rules) {
     static final class Observer implements ApiObserver {
         private static final Logger LOG = LoggerFactory.getLogger(PlacementGroups.class);
 
+        /// How long the rules are kept, since each event of an instance starts this observer.
+        private static final Duration AGE = Duration.ofSeconds(20);
+
         @Override
         public Set<Part> needs() {
             return Set.of(Part.INSTANCES);
@@ -66,15 +75,26 @@ public record PlacementGroups(Map<Name, Rule> rules) {
 
         @Override
         public PlacementGroups observe(ServerApi api, ClusterImage image, InstantSource time) {
-            var rules = new HashMap<Name, Rule>();
-            if (image.capabilities().hasPlacementGroups()) {
-                image.instances().stream()
-                        .flatMap(one -> Name.of(one).stream())
-                        .map(Name::project)
-                        .distinct()
-                        .forEach(project -> read(api, project, rules));
-            }
-            return new PlacementGroups(rules);
+            var now = time.instant();
+            var used =
+                    image.capabilities().hasPlacementGroups()
+                            ? image.instances().stream()
+                                    .flatMap(one -> Name.of(one).stream())
+                                    .collect(Collectors.toSet())
+                            : Set.<Name>of();
+            return Observations.of(image)
+                    .get(PlacementGroups.class)
+                    .filter(last ->
+                            last.used.equals(used)
+                                    && (used.isEmpty() || last.at.plus(AGE).isAfter(now)))
+                    .orElseGet(() -> {
+                        var rules = new HashMap<Name, Rule>();
+                        used.stream()
+                                .map(Name::project)
+                                .distinct()
+                                .forEach(project -> read(api, project, rules));
+                        return new PlacementGroups(now, used, rules);
+                    });
         }
 
         private static void read(ServerApi api, String project, Map<Name, Rule> rules) {
