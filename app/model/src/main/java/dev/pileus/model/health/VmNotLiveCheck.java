@@ -8,12 +8,20 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
 
-/// Finds virtual machines that restart when they move, for lack of `migration.stateful`.
+/// Finds virtual machines that restart when they move, for lack of `migration.stateful`, and those
+/// that were started before it was set.
 final class VmNotLiveCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         for (var machine : machines(run)) {
-            if (!Flags.isOn(machine.setting("migration.stateful"))) {
+            if (run.image().capabilities().needsRestartToMigrateLive(machine)) {
+                run.found(
+                        Severity.WARNING,
+                        machine,
+                        "health.notLive",
+                        Phrase.of("health.notLive.late"),
+                        Phrase.of("health.notLive.restart"));
+            } else if (!Flags.isOn(machine.setting("migration.stateful"))) {
                 var devices =
                         machine.expandedDevices().entrySet().stream()
                                 .filter(one -> conflicts(run, machine, one.getValue()))

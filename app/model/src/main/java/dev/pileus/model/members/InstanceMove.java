@@ -108,7 +108,7 @@ public record InstanceMove(
         static Move of(ClusterImage image, Instance instance, String target) {
             if (image.member(instance.location()).filter(MemberImage::isSilent).isEmpty()
                     || !new InstancePrediction(image).canBeRescued(instance)) {
-                return of(instance, target);
+                return ordinary(image, instance, target);
             }
             // Starts a rescued instance only if it was running and uses no disks or devices local
             // to its old member. If it used any, it would fail to start, or start without its data.
@@ -123,13 +123,22 @@ public record InstanceMove(
                     0);
         }
 
+        /// Returns the move from a member that answers; with a restart if the server would refuse
+        /// the live migration.
+        private static Move ordinary(ClusterImage image, Instance instance, String target) {
+            var move = of(instance, target);
+            return image.capabilities().needsRestartToMigrateLive(instance)
+                    ? new Move(move.instance, move.from, target, Manner.RESTARTS, move.disk)
+                    : move;
+        }
+
         /// Returns the reverse move; empty if the instance is no longer on the target, or if the
         /// source member has left the cluster.
         Optional<Move> back(ClusterImage image) {
             return image.instance(instance)
                     .filter(now -> now.location().equals(target))
                     .filter(_ -> image.member(from).isPresent())
-                    .map(now -> of(now, from));
+                    .map(now -> ordinary(image, now, from));
         }
 
         /// Describes the downtime, with an estimated duration if the instance restarts and its disk

@@ -58,7 +58,8 @@ final class EvacuationCautions {
             var refused =
                     which(one ->
                             Optional.ofNullable(instances.get(one.key()))
-                                    .flatMap(it -> RefusedActions.of(it, one.action()))
+                                    .flatMap(it ->
+                                            RefusedActions.of(inputs.image(), it, one.action()))
                                     .filter(refusal::equals)
                                     .isPresent());
             if (!refused.isEmpty()) {
@@ -216,11 +217,14 @@ final class EvacuationCautions {
     static final class RefusedActions {
         private RefusedActions() {}
 
-        static Optional<Refusal> of(Instance instance, EvacuationAction action) {
+        static Optional<Refusal> of(
+                ClusterImage image, Instance instance, EvacuationAction action) {
             if (!instance.isUp()) {
                 return Optional.empty();
             }
-            boolean stateful = Flags.isOn(instance.setting(ActionRule.STATEFUL_MIGRATION));
+            boolean stateful =
+                    Flags.isOn(instance.setting(ActionRule.STATEFUL_MIGRATION))
+                            && !image.capabilities().needsRestartToMigrateLive(instance);
             return switch (action) {
                 case STATEFUL_STOP ->
                         stateful ? Optional.empty() : Optional.of(Refusal.NOT_STATEFUL);
@@ -231,8 +235,8 @@ final class EvacuationCautions {
 
         /// Returns whether the server is certain to refuse the action. For the live migration of a
         /// container it is not certain: the API does not show whether the host has CRIU.
-        static boolean isCertain(Instance instance, EvacuationAction action) {
-            return of(instance, action).filter(Refusal.NOT_STATEFUL::equals).isPresent();
+        static boolean isCertain(ClusterImage image, Instance instance, EvacuationAction action) {
+            return of(image, instance, action).filter(Refusal.NOT_STATEFUL::equals).isPresent();
         }
 
         private static Optional<Refusal> live(Instance instance, boolean stateful) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 /// only.
 final class EvacuationSimulation {
 
+    private final ClusterImage image;
     private final EvacuationMode mode;
     private final ServerRules rules;
     private final ActionRule actions;
@@ -37,6 +38,7 @@ final class EvacuationSimulation {
         this.scripted = scripted;
         this.goesOn = rules.goesOnAfterFailure();
         this.groups = new PlacementGroupFilter(image);
+        this.image = image;
         this.mode = mode;
         this.rules = rules;
         this.actions = new ActionRule(image);
@@ -78,7 +80,7 @@ final class EvacuationSimulation {
                     new Destination.NotReached(),
                     afterFailure(instance, decision.action(), goesOn));
         }
-        if (RefusedActions.isCertain(instance, decision.action())) {
+        if (RefusedActions.isCertain(image, instance, decision.action())) {
             failed = !rules.migratesAfterFailure();
             return forecast(
                     instance, decision, new Destination.StaysHere(), UserImpact.LEFT_RUNNING);

@@ -102,6 +102,10 @@ record RestoreForecaster(
             addUnlessEmpty(cautions, away, Caution.StayAway::new);
         } else {
             holders(away, cautions);
+            addUnlessEmpty(
+                    cautions,
+                    away.stream().filter(this::isRefused).toList(),
+                    keys -> new Caution.Refused(keys, Caution.Refusal.NOT_STATEFUL));
             var stopped =
                     away.stream()
                             .filter(AutoStart::isStoppedForNow)
@@ -134,6 +138,12 @@ record RestoreForecaster(
                                 Collectors.mapping(InstanceKey::of, Collectors.toList())))
                 .forEach((holder, instances) ->
                         cautions.add(new Caution.HolderOffline(instances, holder)));
+    }
+
+    private boolean isRefused(Instance instance) {
+        var action = new ActionRule(image).decide(instance, EvacuationMode.AUTOMATIC).action();
+        return action == EvacuationAction.LIVE_MIGRATE
+                && EvacuationCautions.RefusedActions.isCertain(image, instance, action);
     }
 
     private boolean isOffline(String name) {

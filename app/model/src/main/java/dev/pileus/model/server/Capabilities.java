@@ -1,5 +1,7 @@
 package dev.pileus.model.server;
 
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server;
@@ -47,6 +49,18 @@ public final class Capabilities {
     /// Returns whether a virtual machine with a TPM starts with `migration.stateful`.
     public boolean migratesTpmState() {
         return server.product() != Product.LXD;
+    }
+
+    /// Returns whether a running virtual machine has `migration.stateful`, but was started without
+    /// it, as after a change of its profile. Incus 7 records the machine type at a start with the
+    /// key, and refuses to migrate or save a machine that has none. Other servers show no evidence.
+    public boolean needsRestartToMigrateLive(Instance instance) {
+        return server.has("server_shutdown_action")
+                && instance.isVirtualMachine()
+                && instance.isUp()
+                && Flags.isOn(instance.setting("migration.stateful"))
+                && instance.setting("volatile.vm.boot_state").isEmpty()
+                && instance.setting("volatile.vm.definition").isEmpty();
     }
 
     /// Returns the names of the storage drivers that work on the answering member.

@@ -77,6 +77,10 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.add(Guest.running("cold").vm());
         assertThat(cluster.outcome(code)).isEqualTo("note cold");
+        cluster.scene.extension("server_shutdown_action");
+        assertThat(cluster.outcome(code))
+                .as("started before the key was set")
+                .contains("warning live");
         assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code))
                 .isEqualTo("unchecked");
     }

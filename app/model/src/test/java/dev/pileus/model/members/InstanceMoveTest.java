@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.members.InstanceMove.Hindrance;
 import dev.pileus.model.members.InstanceMove.Move;
 import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.RecordedMachines;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.plan.StockCommands;
@@ -180,5 +181,13 @@ class InstanceMoveTest {
         var machine = Guest.running("vm").vm().with("migration.stateful", on).instance();
 
         assertThat(Move.of(machine, "node4").manner()).isEqualTo(InstanceMove.Manner.LIVE);
+    }
+
+    @Test
+    void restartsAMachineThatWasStartedWithoutStatefulMigration() {
+        var recorded = RecordedMachines.image("late-before");
+
+        assertThat(Move.of(recorded, recorded.instances().getFirst(), "m1").manner())
+                .isEqualTo(InstanceMove.Manner.RESTARTS);
     }
 }
