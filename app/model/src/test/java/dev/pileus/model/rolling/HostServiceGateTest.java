@@ -59,6 +59,28 @@ class HostServiceGateTest {
     }
 
     @Test
+    void waitsForTheRecoveryEvenIfCephCouldSpareTheNextMember() {
+        ceph(() -> false);
+        cluster.scripts =
+                (host, script) ->
+                        new HostRunner.Reply.Fine(
+                                RecordedHosts.ceph(
+                                        host,
+                                        script,
+                                        cluster.done(Step.REBOOT).isEmpty()
+                                                ? RecordedHosts.HEALTHY
+                                                : RecordedHosts.file("ceph-osd-down.json"),
+                                        0));
+        var console = new FakeConsole(cluster, request);
+        assertThat(console.reason()).contains("Ceph: not recovered yet", "is down");
+        assertThat(cluster.done(Step.EVACUATE)).containsExactly("m4");
+        ceph(() -> false);
+        console.answer(Choice.RESUME);
+        console.finish();
+        assertThat(cluster.done(Step.REBOOT)).containsExactly("m4", "m5");
+    }
+
+    @Test
     void theLastGatewayGoesOnlyWithApproval() {
         cluster.extras =
                 scene -> scene.network("n", "ovn").member("m4", "roles", List.of("ovn-chassis"));
