@@ -1,6 +1,7 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.plan.internal.MemberVerdict;
@@ -14,7 +15,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
@@ -52,7 +52,7 @@ final class VerdictPane {
 
     private Node row(VerdictRow row) {
         var icon =
-                new FontIcon(
+                Icons.of(
                         switch (row.answer()) {
                             case NOW, AFTER_EVACUATION -> MaterialDesignC.CHECK_CIRCLE;
                             case WAIT -> MaterialDesignC.CLOCK;

@@ -60,9 +60,9 @@ record Arrival(Instance instance, String target, ArrivalMode mode, List<Device> 
         /// Returns the host's path or IP address that the device needs; empty if it names none.
         String hostResource() {
             if (type().equals("proxy")) {
-                return ListenAddress.of(this)
-                        .filter(ListenAddress::isOfOneHost)
-                        .map(ListenAddress::host)
+                return ProxyListener.of(this)
+                        .filter(ProxyListener::isOfOneHost)
+                        .map(ProxyListener::host)
                         .orElse("");
             }
             var source = get("source");

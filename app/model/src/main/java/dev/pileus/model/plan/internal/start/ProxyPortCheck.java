@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Finds the proxy devices whose listen address another instance holds on the target.
 final class ProxyPortCheck implements StartCheck {
     private final Map<String, List<Instance>> residents;
-    private final Map<String, Set<ListenAddress>> taken = new HashMap<>();
+    private final Map<String, Set<ProxyListener>> taken = new HashMap<>();
 
     ProxyPortCheck(Map<String, List<Instance>> residents) {
         this.residents = residents;
@@ -38,7 +38,7 @@ final class ProxyPortCheck implements StartCheck {
         addresses(arrival.devices()).forEach(address -> taken(arrival.target()).add(address));
     }
 
-    private Set<ListenAddress> taken(String member) {
+    private Set<ProxyListener> taken(String member) {
         return taken.computeIfAbsent(
                 member,
                 _ ->
@@ -48,7 +48,7 @@ final class ProxyPortCheck implements StartCheck {
                                 .collect(Collectors.toCollection(HashSet::new)));
     }
 
-    private static Stream<ListenAddress> addresses(Stream<Device> devices) {
-        return devices.flatMap(device -> ListenAddress.of(device).stream());
+    private static Stream<ProxyListener> addresses(Stream<Device> devices) {
+        return devices.flatMap(device -> ProxyListener.of(device).stream());
     }
 }

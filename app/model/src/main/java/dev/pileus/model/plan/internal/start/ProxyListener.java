@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// The TCP or UDP sockets that a proxy device opens on its host.
 ///
 /// @param text as in the device's `listen`, such as `tcp:0.0.0.0:80,8000-8010`
-record ListenAddress(String text, String protocol, String host, List<PortRange> ports) {
+record ProxyListener(String text, String protocol, String host, List<PortRange> ports) {
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp):(.*):([^:]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
     private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "[::]");
@@ -22,7 +22,7 @@ record ListenAddress(String text, String protocol, String host, List<PortRange> 
     }
 
     /// Returns empty for a device that opens no such socket.
-    static Optional<ListenAddress> of(Arrival.Device device) {
+    static Optional<ProxyListener> of(Arrival.Device device) {
         boolean onHost =
                 device.type().equals("proxy")
                         && !Flags.isOn(device.get("nat"))
@@ -32,7 +32,7 @@ record ListenAddress(String text, String protocol, String host, List<PortRange> 
                 .map(ADDRESS::matcher)
                 .filter(Matcher::matches)
                 .map(parts ->
-                        new ListenAddress(
+                        new ProxyListener(
                                 parts.group(),
                                 parts.group(1),
                                 parts.group(2),
@@ -55,7 +55,7 @@ record ListenAddress(String text, String protocol, String host, List<PortRange> 
     }
 
     /// Returns whether both cannot be open on one host. Compares only addresses of one IP version.
-    boolean conflictsWith(ListenAddress other) {
+    boolean conflictsWith(ProxyListener other) {
         return protocol.equals(other.protocol)
                 && host.startsWith("[") == other.host.startsWith("[")
                 && (host.equals(other.host)
