@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// OVN's northbound and southbound databases, from MicroOVN or from packages. Each has a quorum of
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 record OvnDatabaseService() implements HostService {
     private static final int MOST_HOSTS = 12;
     private static final String CONTROLLER = "controller";
+    private static final Pattern LOCAL =
+            Pattern.compile("unix:|(tcp|ssl):(127\\.|\\[::1]|localhost\\b)");
 
     private static final String SCRIPT =
             """
@@ -96,15 +99,16 @@ record OvnDatabaseService() implements HostService {
     /// A statement that they run elsewhere does not count if the server reaches them at a member.
     private static boolean mayRunOnMembers(ClusterImage image) {
         return HostStatements.onMembers(image).contains(HostStatements.OVN)
+                || LOCAL.matcher(connection(image)).find()
                 || image.members().stream().anyMatch(hasDatabaseAddress(image));
     }
 
+    private static String connection(ClusterImage image) {
+        return image.server().config().getOrDefault("network.ovn.northbound_connection", "");
+    }
+
     private static Predicate<MemberImage> hasDatabaseAddress(ClusterImage image) {
-        var addresses =
-                image.server()
-                        .config()
-                        .getOrDefault("network.ovn.northbound_connection", "")
-                        .replaceAll("[\\[\\]]", "");
+        var addresses = connection(image).replaceAll("[\\[\\]]", "");
         return member ->
                 HostAddress.tryParse(member.member().url())
                         .filter(own -> addresses.contains(":" + own.host() + ":"))
