@@ -81,7 +81,7 @@ final class GateRules {
             if (gates.request().job().evacuates() && !leaving.isEmpty()) {
                 new CapacityRules(gates).evacuation(leaving, turn);
             }
-            health();
+            health(survey.errorsDuring(turn));
         });
     }
 
@@ -98,7 +98,7 @@ final class GateRules {
             }
             quorum(turn);
             othersBack(turn);
-            health();
+            health(survey.errorsDuring(turn));
         });
     }
 
@@ -263,7 +263,11 @@ final class GateRules {
     }
 
     private void health() {
-        var errors = unseen(survey.errors());
+        health(survey.errors());
+    }
+
+    private void health(Map<String, Phrase> found) {
+        var errors = unseen(found);
         var unchecked = unseen(survey.unchecked());
         if (!errors.isEmpty()) {
             gates.add(

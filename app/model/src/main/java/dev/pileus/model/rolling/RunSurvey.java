@@ -13,6 +13,7 @@ import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -21,6 +22,7 @@ import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,9 +85,23 @@ record RunSurvey(
     private static Map<String, Phrase> errors(HealthReport report) {
         var errors = new TreeMap<String, Phrase>();
         report.findings(Severity.ERROR)
-                .forEach(one ->
-                        errors.put("error " + one.code() + " " + one.subject(), one.headline()));
+                .forEach(one -> errors.put(key(one.code(), one.subject()), one.headline()));
         return errors;
+    }
+
+    private static String key(CheckCode code, String subject) {
+        return "error " + code + " " + subject;
+    }
+
+    /// Returns the errors without the outage of an uplink for which these members are gateways.
+    /// [HostServiceGate] asks about that, and waiting would only prolong it.
+    Map<String, Phrase> errorsDuring(List<String> turn) {
+        var others = new TreeMap<>(errors);
+        UplinkGateways.of(image, Map.of()).stream()
+                .filter(one -> !Collections.disjoint(turn, one.all()))
+                .forEach(one ->
+                        others.remove(key(CheckCode.CEPH_HEALTH, "OVN_GATEWAYS:" + one.uplink())));
+        return others;
     }
 
     /// Returns why the cluster state that was read cannot be relied on; empty if it is complete and
