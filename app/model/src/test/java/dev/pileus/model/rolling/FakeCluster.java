@@ -14,8 +14,10 @@ import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.rolling.HostRunner.JobState;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.services.internal.HostStatements;
 import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.Trouble;
+import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -55,6 +57,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final Map<String, Integer> exitCodes = new HashMap<>();
     final Map<String, Phrase> errors = new HashMap<>();
     Consumer<Scene> extras = _ -> {};
+    HostStatements statements = HostStatements.NONE;
     Optional<RunMarker> marker = Optional.empty();
     final List<RunProgress> published = new ArrayList<>();
     final List<WorkEvent> reported = new ArrayList<>();
@@ -151,7 +154,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
             scene.interrupted(new Trouble.NoAnswer("waiting"));
         }
         extras.accept(ceph.mark(scene));
-        var image = scene.image();
+        var image = Observations.add(scene.image(), statements);
         return new RunSurvey(image, Map.copyOf(errors), Map.of(), false)
                 .with(CephSurvey.take(ceph, image, this));
     }

@@ -71,13 +71,13 @@ record ForeignCephService() implements HostService {
     public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
         var replies = ScriptReply.run(hosts, member, HOST);
         var name = ScriptReply.in(replies, "name").output();
-        var unlisted =
-                new TreeSet<>(
-                        ScriptReply.in(replies, "processes")
-                                .output()
-                                .lines()
-                                .filter(one -> one.matches(".*-(osd|mon|mds)|radosgw"))
-                                .toList());
+        var processes =
+                ScriptReply.in(replies, "processes")
+                        .output()
+                        .lines()
+                        .filter(one -> one.matches(".*-(osd|mon|mds)|radosgw"))
+                        .toList();
+        var unlisted = new TreeSet<>(processes);
         var answers = new ArrayList<ServiceAnswer>();
         for (var cluster : clusters(image)) {
             var found = CephOnHost.find(image, member, cluster, hosts);
@@ -97,7 +97,9 @@ record ForeignCephService() implements HostService {
                                     && KINDS.stream()
                                             .anyMatch(kind -> !ceph.daemons(kind, guest).isEmpty()))
                     .forEach(unlisted::add);
-            answers.add(mayStop(ceph, member, daemons).with(ceph.faults()));
+            var faults = new ArrayList<>(ceph.faults());
+            stoppedOsds(member, ceph.daemons("osd", name).size(), processes).ifPresent(faults::add);
+            answers.add(mayStop(ceph, member, daemons).with(faults));
         }
         if (image.definitions().pools().stream()
                 .noneMatch(pool -> pool.driver().equals("cephobject"))) {
@@ -112,6 +114,17 @@ record ForeignCephService() implements HostService {
                             HostServices.names(unlisted)));
         }
         return answers.stream().reduce(ServiceAnswer::and).orElseThrow();
+    }
+
+    /// Counts processes, since Ceph's health omits a stopped OSD once it is marked out.
+    private static Optional<Fault> stoppedOsds(String member, int listed, List<String> processes) {
+        long running = processes.stream().filter(one -> one.endsWith("-osd")).count();
+        return running < listed
+                ? Optional.of(
+                        Fault.onHost(
+                                "stopped@" + member,
+                                Phrase.of("services.ceph.stopped", member, running, listed)))
+                : Optional.empty();
     }
 
     private static ServiceAnswer mayStop(

@@ -101,7 +101,7 @@ public record HostAnswers(Map<Question, ServiceAnswer> answers) {
         return recent(image, service).stream()
                 .filter(one -> time(one).isAfter(time(answer)))
                 .flatMap(one -> one.faults().stream())
-                .filter(fault -> fault.awaited() && !known.contains(fault.key()))
+                .filter(fault -> fault.awaited() && !fault.local() && !known.contains(fault.key()))
                 .findFirst()
                 .map(fault -> ServiceAnswer.of(State.UNKNOWN, "services.newFault", fault.text()))
                 .orElse(answer);

@@ -82,6 +82,6 @@ record OtherService() implements HostService {
             return ServiceAnswer.of(State.YES, "services.other.passes", member);
         }
         var refusal = ServiceAnswer.of(State.NO, "services.other.refuses", member, reply.failure());
-        return refusal.with(List.of(new Fault("gate", false, false, refusal.ground())));
+        return refusal.with(List.of(Fault.onHost("gate", refusal.ground())));
     }
 }

@@ -31,7 +31,17 @@ public record ServiceAnswer(State state, Phrase ground, List<Fault> faults, Opti
     ///
     /// @param key the same for as long as the fault lasts
     /// @param awaited whether a rolling maintenance waits for its end after each turn
-    public record Fault(String key, boolean error, boolean awaited, Phrase text) {}
+    /// @param local whether it shows only in the answer about one member
+    public record Fault(String key, boolean error, boolean awaited, boolean local, Phrase text) {
+        Fault(String key, boolean error, boolean awaited, Phrase text) {
+            this(key, error, awaited, false, text);
+        }
+
+        /// Returns an awaited warning about the host that was asked.
+        static Fault onHost(String key, Phrase text) {
+            return new Fault(key, false, true, true, text);
+        }
+    }
 
     static ServiceAnswer of(State state, String key, Object... arguments) {
         return new ServiceAnswer(state, Phrase.of(key, arguments), List.of(), Optional.empty());

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HostServicesTest {
     private final Scene scene =
@@ -56,6 +58,24 @@ class HostServicesTest {
     void aYesEndsWhenAnotherMemberFails() {
         scene.justSilent("m3");
         assertThat(ceph(0, "m1")).isEqualTo(State.UNKNOWN);
+    }
+
+    @Test
+    void aGateThatRefusesOneHostLeavesTheYesOfAnother() {
+        var yes = ServiceAnswer.of(State.YES, "services.other.passes", "m2");
+        var no = ServiceAnswer.of(State.NO, "services.other.refuses", "m1", "");
+        var answers =
+                new HostAnswers(
+                        Map.of(
+                                new HostAnswers.Question(HostServices.OTHER, "m2"),
+                                yes.askedAt(Instant.EPOCH.minusSeconds(1)),
+                                new HostAnswers.Question(HostServices.OTHER, "m1"),
+                                no.with(List.of(ServiceAnswer.Fault.onHost("gate", no.ground())))
+                                        .askedAt(Instant.EPOCH)));
+        var image = Observations.add(scene.image(), answers);
+
+        assertThat(HostAnswers.without(image, HostServices.OTHER, List.of("m2"), no).isYes())
+                .isTrue();
     }
 
     private ClusterImage withUplinks(Map<String, Boolean> connected) {
@@ -112,6 +132,23 @@ class HostServicesTest {
         assertThat(unchecked(unstated)).contains("CEPH_HOSTS", "OVN_DATABASES");
         assertThat(unchecked(stated))
                 .doesNotContain("CEPH_HOSTS", "OVN_DATABASES", "OVN_GATEWAYS", "OTHER_SERVICES");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "unix:/run/ovn/ovnnb_db.sock,true",
+        "tcp:127.0.0.1:6641,true",
+        "ssl:[::1]:6641,true",
+        "ssl:[fd00::1]:6641,false",
+        "tcp:192.0.2.127:6641,false"
+    })
+    void aDatabaseAtALocalAddressIsNotElsewhere(String connection, boolean asked) {
+        var image =
+                Observations.add(
+                        scene.config("network.ovn.northbound_connection", connection).image(),
+                        new HostStatements(Set.of("ovn"), "", Optional.empty()));
+
+        assertThat(HostServices.OVN_DATABASES.needsAsking(image, "m1")).isEqualTo(asked);
     }
 
     private static List<String> unchecked(ClusterImage image) {
