@@ -69,7 +69,7 @@ final class HostsCommand extends RunnerCommand {
                         access.directory(before.stateDirectory()),
                         elsewhere == null ? before.elsewhere() : checked(elsewhere, image),
                         Objects.requireNonNullElse(gate, before.gate()));
-        if (!after.equals(before) || gate != null) {
+        if (!after.equals(before) || access.namesWay() || gate != null) {
             hosts.save(after);
         }
         hosts.statements()

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /// The JSON file of one cluster's [HostSettings]. Failures are [RollingRunner.RefusedException]s.
@@ -61,6 +62,7 @@ record HostFile(Path file, String connection) {
     /// Replaces the settings. A file that cannot be read is left as it is.
     void write(HostSettings settings) {
         read();
+        requireUsable(settings);
         try {
             AtomicFile.write(
                     file,
@@ -75,21 +77,40 @@ record HostFile(Path file, String connection) {
         }
     }
 
+    private static void requireUsable(HostSettings settings) {
+        if (!settings.stateDirectory().startsWith("/")) {
+            throw new RollingRunner.RefusedException(Phrase.of("rollingrun.obstacle.directory"));
+        }
+        var access = settings.access();
+        if (Stream.concat(Stream.of(access.usual()), access.exceptions().values().stream())
+                .anyMatch(host ->
+                        host.way() == HostAccess.Way.SSH
+                                && !Templates.namesHost(host.destination().strip()))) {
+            throw new RollingRunner.RefusedException(Phrase.of("services.file.destination"));
+        }
+    }
+
+    /// Returns the gate command that was saved under an earlier certificate; blank if none.
+    String earlierGateCommand() {
+        return earlierGate().map(this::ownGate).orElse("");
+    }
+
     private Optional<Path> earlierGate() {
         try (var files = Files.list(file.resolveSibling(""))) {
-            return files.filter(this::holdsOwnGate).findFirst();
+            return files.filter(other -> !ownGate(other).isBlank()).findFirst();
         } catch (IOException noFolder) {
             return Optional.empty();
         }
     }
 
-    private boolean holdsOwnGate(Path other) {
+    private String ownGate(Path other) {
         try {
             var document = Json.mapper().readTree(other);
             return document.path("connection").asString("").equals(connection)
-                    && !document.at("/settings/gate").asString("").isBlank();
+                    ? document.at("/settings/gate").asString("")
+                    : "";
         } catch (JacksonException damaged) {
-            return false;
+            return "";
         }
     }
 

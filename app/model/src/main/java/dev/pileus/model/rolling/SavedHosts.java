@@ -29,20 +29,19 @@ record SavedHosts(ClusterConnection connection, RunStore store, InstantSource ti
 
     @Override
     public HostSettings settings() {
-        return saved().or(() ->
-                        store.lastRequest()
-                                .map(last ->
-                                        new HostSettings(
-                                                last.access(),
-                                                last.commands().stateDirectory(),
-                                                Set.of(),
-                                                "")))
-                .orElseGet(() ->
-                        new HostSettings(
-                                HostAccess.BY_HAND,
-                                HostCommands.usual(connection.server().product()).stateDirectory(),
-                                Set.of(),
-                                ""));
+        return saved().orElseGet(this::proposed);
+    }
+
+    /// Keeps an earlier certificate's gate command, so that saving again does not drop it.
+    private HostSettings proposed() {
+        var last = store.lastRequest();
+        return new HostSettings(
+                last.map(RollingRequest::access).orElse(HostAccess.BY_HAND),
+                last.map(RollingRequest::commands)
+                        .orElseGet(() -> HostCommands.usual(connection.server().product()))
+                        .stateDirectory(),
+                Set.of(),
+                file().earlierGateCommand());
     }
 
     private static <T> Optional<T> unlessRefused(Supplier<Optional<T>> reading) {

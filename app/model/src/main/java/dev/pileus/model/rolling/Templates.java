@@ -86,7 +86,12 @@ final class Templates {
             return Optional.empty();
         }
         var filled = fill(template, member);
-        return filled.matches("(?s)(.*\\s)?[^\\s-]\\S*") ? Optional.of(filled) : Optional.empty();
+        return Optional.of(filled).filter(Templates::namesHost);
+    }
+
+    /// Returns whether `ssh` arguments end with a word that is no option.
+    static boolean namesHost(String arguments) {
+        return arguments.matches("(?s)(.*\\s)?[^\\s-]\\S*");
     }
 
     /// Returns the daemon's state directory on a member's host, unquoted; callers quote it for the

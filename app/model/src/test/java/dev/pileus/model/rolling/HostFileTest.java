@@ -12,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HostFileTest {
@@ -39,7 +40,22 @@ class HostFileTest {
         file("a", "prod").write(settings);
         assertThat(file("b", "prod").statements().unread()).isPresent();
         assertThat(file("b", "prod").statements().elsewhere()).isEmpty();
+        assertThat(file("b", "prod").earlierGateCommand()).isEqualTo("gate");
+        assertThat(file("b", "lab").earlierGateCommand()).isEmpty();
         assertThat(file("b", "lab").statements()).isEqualTo(HostStatements.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',/state,SSH destination",
+        "-v,/state,SSH destination",
+        "host,state,absolute path"
+    })
+    void refusesSettingsThatReachNoHost(String destination, String directory, String why) {
+        var unusable = new HostSettings(HostAccess.ssh(destination), directory, Set.of(), "");
+
+        assertThatThrownBy(() -> file("a", "prod").write(unusable)).hasMessageContaining(why);
+        assertThat(folder).isEmptyDirectory();
     }
 
     @ParameterizedTest
