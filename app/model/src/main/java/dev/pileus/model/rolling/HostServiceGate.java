@@ -92,7 +92,7 @@ record HostServiceGate(RunContext context) {
                                 one.is(MemberRun.Step.CHECK, MemberRun.StepState.Status.SKIPPED))
                         .toList();
         var hosts =
-                new MemberHosts(
+                new IdentifiedHosts(
                         context.hosts(),
                         run.request(),
                         image,

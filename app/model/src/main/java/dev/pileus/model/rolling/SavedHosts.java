@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Implements [HostInquiry] with a [HostFile] and the host access of a rolling maintenance.
+/// Implements [HostInquiry] with a [HostSettingsFile] and the host access of a rolling maintenance.
 record SavedHosts(ClusterConnection connection, RunStore store, InstantSource time)
         implements HostInquiry {
-    private HostFile file() {
-        return new HostFile(store.hostFile(), connection.connection().name());
+    private HostSettingsFile file() {
+        return new HostSettingsFile(store.hostFile(), connection.connection().name());
     }
 
     @Override
@@ -74,7 +74,7 @@ record SavedHosts(ClusterConnection connection, RunStore store, InstantSource ti
         var request =
                 usual.with(settings.access())
                         .with(usual.commands().withStateDirectory(settings.stateDirectory()));
-        return new MemberHosts(
+        return new IdentifiedHosts(
                         new ShellHosts(), request, image, List.of(), connection::cephServices)
                 .ask(members, _ -> true, time);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HostFileTest {
+class HostSettingsFileTest {
     private final HostSettings settings =
             new HostSettings(
                     HostAccess.ssh("me@{address}").with("m1", HostAccess.Host.BY_HAND),
@@ -25,8 +25,8 @@ class HostFileTest {
 
     @TempDir Path folder;
 
-    private HostFile file(String certificate, String connection) {
-        return new HostFile(folder.resolve(certificate + ".json"), connection);
+    private HostSettingsFile file(String certificate, String connection) {
+        return new HostSettingsFile(folder.resolve(certificate + ".json"), connection);
     }
 
     @Test

@@ -19,7 +19,7 @@ import tools.jackson.core.JacksonException;
 ///
 /// @param connection the name of the connection, by which settings that were saved under an earlier
 ///   cluster certificate are noticed
-record HostFile(Path file, String connection) {
+record HostSettingsFile(Path file, String connection) {
     private static final int VERSION = 1;
 
     private record Saved(int version, String connection, HostSettings settings) {}

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /// Lets services be asked through the host access of a rolling maintenance. Each host is identified
 /// first, since the answer of another host could be a wrong yes.
-final class MemberHosts implements HostShells {
+final class IdentifiedHosts implements HostShells {
     private final HostRunner runner;
     private final RollingRequest request;
     private final ClusterImage image;
@@ -30,7 +30,7 @@ final class MemberHosts implements HostShells {
     /// Creates the access for one round of questions.
     ///
     /// @param waived the members whose hosts the administrator has accepted as unidentified
-    MemberHosts(
+    IdentifiedHosts(
             HostRunner runner,
             RollingRequest request,
             ClusterImage image,
