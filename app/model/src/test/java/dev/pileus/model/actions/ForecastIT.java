@@ -141,8 +141,9 @@ class ForecastIT {
                             found.isEmpty() ? "as foreseen" : found);
                     found.forEach(mismatch -> mismatches.add(what + ": " + mismatch));
                 }
+            } finally {
+                LOG.info("Plans so far: {}", tally);
             }
-            LOG.info("Plans so far: {}", tally);
         }
         assertThat(mismatches).as("mismatches in %d steps", STEPS).isEmpty();
     }

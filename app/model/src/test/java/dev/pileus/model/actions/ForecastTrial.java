@@ -84,12 +84,22 @@ final class ForecastTrial implements AutoCloseable {
     /// Returns the console's image once it agrees with the server, and no earlier operation counts
     /// for placement any more.
     ClusterImage settledImage() {
-        await("a settled image")
-                .atMost(SETTLED)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(POLL)
-                .ignoreExceptionsInstanceOf(ClientException.class)
-                .until(() -> isSettled(image()));
+        if (!eventually(() -> isSettled(image()))) {
+            var last = image();
+            throw new AssertionError(
+                    "The image did not settle: "
+                            + List.of(
+                                    last.unread(),
+                                    last.members().stream()
+                                            .map(one ->
+                                                    List.of(
+                                                            one.name(),
+                                                            one.condition(),
+                                                            one.reachability()))
+                                            .toList(),
+                                    places(last.instances()),
+                                    last.operations()));
+        }
         return image();
     }
 

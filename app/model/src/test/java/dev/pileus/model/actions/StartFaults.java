@@ -124,7 +124,7 @@ final class StartFaults implements AutoCloseable {
 
     /// Deletes the probe, and takes back all faults.
     void repair() {
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .untilAsserted(() -> cluster.client("delete", "--force", PROBE));
