@@ -10,6 +10,7 @@ import dev.pileus.model.store.internal.ApiObservers;
 import dev.pileus.model.store.internal.Availability;
 import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.store.internal.IdentityView.Extent;
+import dev.pileus.model.store.internal.MeasuredUsage;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.store.internal.PlacementGroups;
 import java.time.Duration;
@@ -157,6 +158,27 @@ class LxdObservationsTest {
         scene.add(Guest.running("b").with(PlacementGroups.KEY, "h"));
         observe(image.withInstances(scene.image().instances()), Instant.ofEpochSecond(6));
         assertThat(lxd.requestsTo(path)).isEqualTo(3);
+    }
+
+    @Test
+    void measuresAnInstanceOnlyWhereRoomIsShortAndOnceAMinute() throws InterruptedException {
+        var now = Instant.parse("2026-11-20T12:00:00Z");
+        var path = "/1.0/instances/db/state";
+        lxd.answer(
+                path,
+                Map.of("memory", Map.of("usage", 7), "disk", Map.of("root", Map.of("usage", 9))));
+        var scene =
+                Scene.of(Software.LXD_6_9, "m1", "m2")
+                        .add(Guest.running("db").device("root", "type=disk", "path=/"))
+                        .uses("m1", 60, 0);
+
+        observe(scene.uses("m2", 60, 0).image(), now);
+        assertThat(lxd.requestsTo(path)).isZero();
+
+        var image = observe(observe(scene.uses("m2", 100, 0).image(), now), now);
+        assertThat(lxd.requestsTo(path)).isOne();
+        assertThat(MeasuredUsage.of(image, image.instances().getFirst()))
+                .isEqualTo(new MeasuredUsage.Sample(now, 7, 9));
     }
 
     private ClusterImage observe(ClusterImage image, Instant now) throws InterruptedException {
