@@ -87,7 +87,20 @@ final class Readers implements AutoCloseable {
 
     private void publishMembers(ClusterImageDraft draft) {
         var threshold = offlineThreshold(board.image().server());
-        draft.members(members.images(board.time().instant(), threshold));
+        var images = members.images(board.time().instant(), threshold);
+        if (images.stream().anyMatch(this::answersAgain)) {
+            // A daemon raises and resolves its warnings when it starts, and no event reports that.
+            ask(Part.WARNINGS);
+        }
+        draft.members(images);
+    }
+
+    private boolean answersAgain(MemberImage member) {
+        return member.answers()
+                && board.image()
+                        .member(member.name())
+                        .filter(before -> before.reachability().hasFailed())
+                        .isPresent();
     }
 
     /// Returns `cluster.offline_threshold`, or its default if it is unset or hidden.

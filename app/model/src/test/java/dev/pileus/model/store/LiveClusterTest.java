@@ -81,6 +81,29 @@ class LiveClusterTest {
     }
 
     @Test
+    void readsTheWarningsWhenAMemberAnswersAgain() throws InterruptedException {
+        source.members = List.of(Images.member("m1"), Images.member("m2", "Evacuated", ""));
+        source.broken.put("ping m2", new Trouble.Refused(500, "connection refused"));
+        var live =
+                read(
+                        new Intervals(
+                                NEVER,
+                                GAP,
+                                NEVER,
+                                NEVER,
+                                GAP,
+                                Duration.ofSeconds(1),
+                                NEVER,
+                                Duration.ZERO));
+        await().until(() -> live.image().members().getLast().reachability().hasFailed());
+        int before = source.count("warnings");
+
+        source.broken.clear();
+
+        await().until(() -> source.count("warnings") > before);
+    }
+
+    @Test
     void noticesAMemberThatNamesAnotherLeader() throws InterruptedException {
         source.members =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").image().members().stream()
