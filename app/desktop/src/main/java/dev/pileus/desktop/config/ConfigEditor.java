@@ -15,6 +15,7 @@ import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -71,7 +72,7 @@ public final class ConfigEditor implements Content {
                 entity,
                 context.server(),
                 change -> {
-                    var plan = change.plan(image, context.planning());
+                    var plan = ReviewedPlans.of(change, image, context.planning());
                     if (plan instanceof SharedEdit) {
                         throw new InUseException(change);
                     }

@@ -5,6 +5,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Proposal {
                                 variant.title(),
                                 () -> {
                                     var now = image.apply(variant.request());
-                                    return () -> variant.request().plan(now, planning);
+                                    return () -> ReviewedPlans.of(variant.request(), now, planning);
                                 },
                                 again,
                                 next,

@@ -7,8 +7,10 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -33,7 +35,31 @@ final class Consequences {
 
     static List<Consequence> of(
             ChangeRequest request, ClusterImage image, PlanningContext context, Messages messages) {
-        var plan = request.plan(withoutUsage(image), context);
+        return list(
+                ReviewedPlans.of(request, withoutUsage(image), context),
+                request,
+                image,
+                context,
+                messages);
+    }
+
+    /// Returns whether a file holds the write of a configuration without its effect on instances,
+    /// as earlier releases saved it.
+    static boolean areOfPlainWrite(PlanFile file, ClusterImage image, PlanningContext context) {
+        if (!(file.request() instanceof ConfigChange change)) {
+            return false;
+        }
+        var plain = list(change.plan(image, context), change, image, context, SYMBOLS);
+        return plain.size() == file.consequences().size()
+                && missing(plain, file.consequences()).isEmpty();
+    }
+
+    private static List<Consequence> list(
+            PlannedChange plan,
+            ChangeRequest request,
+            ClusterImage image,
+            PlanningContext context,
+            Messages messages) {
         var facts = plan.sheet(SYMBOLS);
         var texts = plan.sheet(messages);
         var all = new ArrayList<Consequence>();

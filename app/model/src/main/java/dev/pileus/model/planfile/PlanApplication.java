@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -53,7 +54,10 @@ public final class PlanApplication {
     ///
     /// @param messages the language of the differences
     public ReopenedPlan plan(ClusterImage image, PlanningContext context, Messages messages) {
-        var plan = file.request().plan(image, context);
+        var plan =
+                Consequences.areOfPlainWrite(file, image, context)
+                        ? file.request().plan(image, context)
+                        : ReviewedPlans.of(file.request(), image, context);
         return new ReopenedPlan(
                 plan, begun ? List.of() : objections(image, context, messages), this);
     }
@@ -67,6 +71,9 @@ public final class PlanApplication {
         }
         if (earlier.isPresent()) {
             return List.of(earlier.get());
+        }
+        if (Consequences.areOfPlainWrite(file, image, context)) {
+            return List.of();
         }
         var now = Consequences.of(file.request(), image, context, messages);
         var lines = new ArrayList<Phrase>();

@@ -2,6 +2,7 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -36,7 +37,7 @@ public record PlanFile(
         if (secret.isPresent()) {
             throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
         }
-        var plan = request.plan(image, context);
+        var plan = ReviewedPlans.of(request, image, context);
         if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
             throw new PlanFileException(
                     Phrase.of(

@@ -5,53 +5,18 @@ import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.config.ConfigSave;
-import dev.pileus.model.edits.internal.SharedConfig;
-import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.edits.internal.SharedNetwork;
-import dev.pileus.model.edits.internal.SharedPool;
-import dev.pileus.model.edits.internal.SharedProfile;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.Optional;
 
 /// Replaces the writable fields of a member, instance, pool, network, profile, project or image, as
 /// the YAML editor does. The server answers 412 if the ETag is outdated.
 public sealed interface ConfigChange extends ChangeRequest {
-    /// Plans the update. If instances use the profile, network or pool, the plan shows the
-    /// difference and the effect on them, needs a review, and offers an undo.
-    @Override
-    default PlannedChange plan(ClusterImage image, PlanningContext context) {
-        Optional<SharedEdit> shared =
-                switch (this) {
-                    case OfProfile(var subject, var update, var etag) ->
-                            SharedEdit.of(
-                                    new SharedProfile(subject),
-                                    SharedConfig.of(update),
-                                    etag,
-                                    image);
-                    case OfNetwork(var subject, var update, var etag) ->
-                            SharedEdit.of(
-                                    new SharedNetwork(subject),
-                                    SharedConfig.of(update),
-                                    etag,
-                                    image);
-                    case OfPool(var subject, var update, var etag) ->
-                            SharedEdit.of(
-                                    new SharedPool(subject), SharedConfig.of(update), etag, image);
-                    case OfMember _, OfInstance _, OfProject _, OfImage _ -> Optional.empty();
-                };
-        return shared.isEmpty() || (needsAdministrator() && image.isRestricted())
-                ? ChangeRequest.super.plan(image, context)
-                : shared.get();
-    }
-
-    /// Plans the write. The plan is blocked if an instance's YAML would restore a snapshot, which
+    /// Plans the update. The plan is blocked if an instance's YAML would restore a snapshot, which
     /// silently loses data.
     @Override
     default ConfigSave draft(ClusterImage image, PlanningContext context) {

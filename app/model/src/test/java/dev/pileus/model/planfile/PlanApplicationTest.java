@@ -10,15 +10,19 @@ import static dev.pileus.model.planfile.SamplePlans.saved;
 import static dev.pileus.model.planfile.SamplePlans.scene;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.model.config.ConfigSave;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Reachability;
 import java.io.IOException;
@@ -35,7 +39,33 @@ import tools.jackson.databind.node.ObjectNode;
 class PlanApplicationTest {
     private static final List<InstanceKey> WEB = List.of(new InstanceKey("default", "web"));
 
+    private static final ConfigChange POOL_EDIT =
+            new ConfigChange.OfPool(
+                    new Entity.StoragePool("default"),
+                    new ConfigUpdate("", Map.of("ceph.user.name", "x")),
+                    "");
+
     @TempDir Path folder;
+
+    @Test
+    void savesTheEffectOfAnEditOnInstances() throws PlanFileException {
+        var scene = scene().pool("default", "ceph");
+        var file = saved(POOL_EDIT, image(scene));
+        assertThat(objections(file, image(scene))).isEmpty();
+        assertThat(application(file).plan(image(scene), CONTEXT, ENGLISH).cautions()).isNotEmpty();
+        assertThat(objections(file, image(scene.running("m3", "new")))).contains("+ now: new");
+    }
+
+    @Test
+    void keepsThePlainWriteForProgramsAndEarlierFiles() throws PlanFileException {
+        var used = image(scene().pool("default", "ceph"));
+        var earlier = saved(POOL_EDIT, used.withInstances(List.of()));
+        var plan = application(earlier).plan(used, CONTEXT, ENGLISH);
+        assertThat(plan.obstacles()).isEmpty();
+        assertThat(plan.current())
+                .isInstanceOf(ConfigSave.class)
+                .isEqualTo(POOL_EDIT.plan(used, CONTEXT));
+    }
 
     @Test
     void ignoresLanguageRemoteLeaderAndOtherInstances() throws PlanFileException {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.Incus6Cluster;
@@ -81,12 +83,12 @@ class SharedEditIT {
                         .orElseThrow()
                         .config()
                         .containsKey("user.first"));
-        var refused = console.attempt(console.plan(outdated));
+        var refused = console.attempt(reviewed(console, outdated));
         assertThat(LiveRequests.said(refused.remarks())).contains("nothing was overwritten");
         assertThat(refused.followUp()).isEmpty();
 
         var undo =
-                console.run(limit(console))
+                console.run(reviewed(console, limit(console)))
                         .followUp()
                         .orElseThrow()
                         .change()
@@ -99,6 +101,10 @@ class SharedEditIT {
         console.run(undo);
         assertThat(console.client.profiles().get("default", "edited").value().config())
                 .isEqualTo(Map.of("user.first", "1", "user.second", "2"));
+    }
+
+    private static PlannedChange reviewed(LiveRequests console, ConfigChange change) {
+        return ReviewedPlans.of(change, console.image(), PlanningContext.of(""));
     }
 
     private static ConfigChange limit(LiveRequests console) {
@@ -118,10 +124,12 @@ class SharedEditIT {
 
         var outcome =
                 console.run(
-                        new ConfigChange.OfPool(
-                                new Entity.StoragePool(name),
-                                new ConfigUpdate("", config),
-                                before.etag()));
+                        reviewed(
+                                console,
+                                new ConfigChange.OfPool(
+                                        new Entity.StoragePool(name),
+                                        new ConfigUpdate("", config),
+                                        before.etag())));
         assertThat(pools.get(name).value().config()).isEqualTo(config);
 
         console.undo(outcome);

@@ -11,6 +11,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -78,7 +79,8 @@ class SharedEditTest {
                                 profile("web", NIC),
                                 profile("other", Map.of("type", "nic", "network", "br1"))),
                         List.of());
-        return change.plan(
+        return ReviewedPlans.of(
+                change,
                 new ClusterImage(
                         image.takenAt(),
                         image.link(),

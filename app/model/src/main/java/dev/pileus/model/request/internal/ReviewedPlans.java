@@ -1,0 +1,40 @@
+package dev.pileus.model.request.internal;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.edits.internal.SharedConfig;
+import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.edits.internal.SharedNetwork;
+import dev.pileus.model.edits.internal.SharedPool;
+import dev.pileus.model.edits.internal.SharedProfile;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import java.util.Optional;
+
+/// Plans requests for the review by a user. The edit of a profile, network or pool that instances
+/// use becomes a [SharedEdit], which needs consent; programs get the plain write from
+/// [ChangeRequest#plan].
+public final class ReviewedPlans {
+    private ReviewedPlans() {}
+
+    public static PlannedChange of(
+            ChangeRequest request, ClusterImage image, PlanningContext context) {
+        var plain = request.plan(image, context);
+        return request instanceof ConfigChange change && plain.obstacles().isEmpty()
+                ? shared(change, image).map(PlannedChange.class::cast).orElse(plain)
+                : plain;
+    }
+
+    private static Optional<SharedEdit> shared(ConfigChange change, ClusterImage image) {
+        return switch (change) {
+            case ConfigChange.OfProfile(var subject, var update, var etag) ->
+                    SharedEdit.of(new SharedProfile(subject), SharedConfig.of(update), etag, image);
+            case ConfigChange.OfNetwork(var subject, var update, var etag) ->
+                    SharedEdit.of(new SharedNetwork(subject), SharedConfig.of(update), etag, image);
+            case ConfigChange.OfPool(var subject, var update, var etag) ->
+                    SharedEdit.of(new SharedPool(subject), SharedConfig.of(update), etag, image);
+            default -> Optional.empty();
+        };
+    }
+}
