@@ -193,6 +193,13 @@ class StartForecastTest {
     }
 
     @Test
+    void aWarningWhoseSubjectIsUnreadPromisesNoRestart() {
+        var image = scene.add(guest("db")).warning("m2", Availability.POOL_WARNING).image();
+
+        assertThat(impacts(image)).containsExactly(UserImpact.NOT_PREDICTABLE);
+    }
+
+    @Test
     void aHostInterfaceIsInDoubtUntilItWasSeen() {
         var image = scene.add(forced("type=nic", "nictype=bridged", "parent=br0")).image();
         var item = new Availability.Item("m2", Kind.INTERFACE, "", "br0");

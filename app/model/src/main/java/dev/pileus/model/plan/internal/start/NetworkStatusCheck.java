@@ -24,7 +24,7 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
         return switch (availability.ofNetwork(target, project, name)) {
             case AVAILABLE -> Stream.empty();
             case MISSING -> Stream.of(Cause.certain("plan.start.networkParent", name));
-            case UNKNOWN -> Stream.of(Cause.unread("plan.start.statusUnread", name));
+            case UNKNOWN -> Stream.of(Cause.unreadStatus(name));
             case UNAVAILABLE -> {
                 // A restore first tries again to start the member's networks.
                 boolean retried =

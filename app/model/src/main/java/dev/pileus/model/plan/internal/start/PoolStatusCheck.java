@@ -27,7 +27,7 @@ record PoolStatusCheck(Availability.Lookup availability) implements StartCheck {
         return switch (availability.ofPool(target, pool)) {
             case AVAILABLE -> Stream.empty();
             case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.pool", pool));
-            case UNKNOWN -> Stream.of(Cause.unread("plan.start.statusUnread", pool));
+            case UNKNOWN -> Stream.of(Cause.unreadStatus(pool));
         };
     }
 }

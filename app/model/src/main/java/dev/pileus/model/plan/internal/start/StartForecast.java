@@ -144,11 +144,13 @@ public final class StartForecast {
     }
 
     private static Prospect prospect(Cause cause) {
+        if (!cause.suggestsFault()) {
+            return Prospect.SUCCEEDS;
+        }
         boolean copy = cause.stage() == Stage.COPY;
         return switch (cause.likelihood()) {
             case CERTAIN -> copy ? Prospect.COPY_FAILS : Prospect.START_FAILS;
-            case POSSIBLE -> copy ? Prospect.COPY_MAY_FAIL : Prospect.START_MAY_FAIL;
-            case UNREAD -> Prospect.SUCCEEDS;
+            case POSSIBLE, UNREAD -> copy ? Prospect.COPY_MAY_FAIL : Prospect.START_MAY_FAIL;
         };
     }
 

@@ -21,6 +21,7 @@ import tools.jackson.core.JacksonException;
 /// @param targets the members on which the cause applies
 public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> targets) {
     private static final String PREFIX = "Start at risk: ";
+    private static final String UNREAD_STATUS = "plan.start.statusUnread";
     private static final int NAMED = 6;
 
     public StartRisk {
@@ -58,6 +59,17 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
 
         static Cause unread(String textKey, String subject) {
             return new Cause(Likelihood.UNREAD, Stage.START, textKey, subject);
+        }
+
+        /// Returns the cause for a member that has a warning, or has failed to tell a status.
+        static Cause unreadStatus(String subject) {
+            return unread(UNREAD_STATUS, subject);
+        }
+
+        /// Returns whether something points to a fault, unlike figures that are merely not read
+        /// yet.
+        boolean suggestsFault() {
+            return likelihood != Likelihood.UNREAD || textKey.equals(UNREAD_STATUS);
         }
 
         Cause duringCopy() {
