@@ -2,7 +2,6 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.repair.HostCommands;
@@ -88,22 +87,16 @@ final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
         if (!exceptions.isEmpty()) {
             form.note(Phrase.of("rolling.exceptions", RunWords.names(exceptions)));
         }
-        return form.node();
-    }
 
-    @Override
-    protected Optional<Node> openBeside(ClusterImage image, Messages messages, Lifetime shown) {
-        var form = new Form(messages, shown);
         if (!elsewhere.isEmpty()) {
             form.section(Phrase.of("services.form.elsewhere"))
                     .ticks("services-elsewhere", elsewhere)
                     .note(Phrase.of("services.form.elsewhere.note"));
         }
-        return Optional.of(
-                form.section(Phrase.of("services.form.gate"))
-                        .code("services-gate", gate, RunWords.NOTHING)
-                        .note(Phrase.of("services.form.gate.note", "{member}", "{address}"))
-                        .node());
+        return form.section(Phrase.of("services.form.gate"))
+                .code("services-gate", gate, RunWords.NOTHING)
+                .note(Phrase.of("services.form.gate.note", "{member}", "{address}"))
+                .node();
     }
 
     @Override
