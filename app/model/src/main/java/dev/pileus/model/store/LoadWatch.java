@@ -6,6 +6,7 @@ import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Resources;
+import dev.pileus.api.StoragePool;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.MemberReport.PackedJson;
@@ -21,6 +22,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -204,11 +206,13 @@ final class LoadWatch {
                 throw slow;
             }
             // The state includes the usage of each pool, and so waits for a slow or hung Ceph.
-            return ofHardware(resources(name, true), Map.of());
+            return ofHardware(
+                    resources(name, true),
+                    pools(name, pool -> !image.capabilities().isShared(pool)));
         }
         var load =
                 state.isEmpty()
-                        ? ofHardware(resources(name, true), pools(name))
+                        ? ofHardware(resources(name, true), pools(name, _ -> true))
                         : combine(state.get(), resourcesIfAllowed(name));
         var document = Optional.ofNullable(hardware.get(name)).map(Hardware::document);
         return load.with(new MemberReport(state, document));
@@ -216,10 +220,10 @@ final class LoadWatch {
 
     /// Reads the usage of each pool, for servers that do not report the member state, such as LXD
     /// 5.0.
-    private Map<String, Usage> pools(String member) {
+    private Map<String, Usage> pools(String member, Predicate<StoragePool> wanted) {
         var usages = new HashMap<String, Usage>();
         for (var pool : board.image().definitions().pools()) {
-            if (pool.status().equals("Created")) {
+            if (pool.status().equals("Created") && wanted.test(pool)) {
                 source.poolUsage(member, pool.name(), timeout)
                         .ifPresent(usage -> usages.put(pool.name(), usage));
             }

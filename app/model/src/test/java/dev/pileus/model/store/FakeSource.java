@@ -187,7 +187,7 @@ final class FakeSource implements ClusterSource {
 
     @Override
     public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
-        return Optional.empty();
+        return Optional.of(new Usage(1, 10));
     }
 
     @Override

@@ -63,11 +63,13 @@ class FreshImageTest {
         source.pools =
                 Scene.of(Software.INCUS_NEWEST, "m1")
                         .pool("remote", "ceph")
+                        .pool("local", "dir")
                         .image()
                         .definitions()
                         .pools();
         source.broken.put("state m1", new Trouble.NoAnswer("timeout"));
-        assertThat(read().members().getFirst().load()).isPresent();
+        assertThat(read().members().getFirst().load().orElseThrow().pools())
+                .containsOnlyKeys("local");
     }
 
     @Test
