@@ -4,10 +4,8 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 
-/// Dates the outages in a single reading of a cluster by what the console has watched
-/// before. A
-/// status such as Evacuated hides an outage, so one reading knows only that its own probe
-/// failed.
+/// Dates the outages in a single reading of a cluster by what the console has watched before. A
+/// status such as Evacuated hides an outage, so one reading knows only that its own probe failed.
 final class EarlierSilence {
     private EarlierSilence() {}
 

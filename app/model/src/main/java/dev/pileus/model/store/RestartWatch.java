@@ -12,9 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Detects the restart of an evacuated member by a new process ID or a shorter uptime. A
-/// failed probe
-/// proves none: the member that forwards it may have failed. Thread-safe.
+/// Detects the restart of an evacuated member by a new process ID or a shorter uptime. A failed
+/// probe proves none: the member that forwards it may have failed. Thread-safe.
 final class RestartWatch {
     private final Consumer<Restarts> listener;
     private final Map<String, Long> processes = new HashMap<>();

@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// Reports the work done through one connection for which the server sends no lifecycle
-/// event,
-/// such as a reboot, a repair or a failed plan. Thread-safe.
+/// Reports the work done through one connection for which the server sends no lifecycle event, such
+/// as a reboot, a repair or a failed plan. Thread-safe.
 public final class WorkEvents {
     private final List<Consumer<WorkEvent>> subscribers = new CopyOnWriteArrayList<>();
 

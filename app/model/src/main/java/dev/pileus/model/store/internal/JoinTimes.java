@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// When the console first saw each server certificate that belongs to no member. A joining
-/// server
+/// When the console first saw each server certificate that belongs to no member. A joining server
 /// adds its certificate first, and the trust store keeps no time.
 ///
 /// @param firstSeen by fingerprint
