@@ -139,6 +139,9 @@ class HostServicesIT {
             eventually("check", 2, "No gateway for ovn0", "no active chassis");
             cluster.client("cluster", "restore", "m2", "--force");
 
+            hosts.run("m1", hosts.call("stop ovn-controller"));
+            assertThat(run("check").out()).contains("ovn-controller on m1 is not connected");
+
             expect("maintain hosts --by-hand", 0);
             MEMBERS.forEach(member -> hosts.run(member, hosts.call("stop nb sb")));
             expect("check", 2, "OVN is down");

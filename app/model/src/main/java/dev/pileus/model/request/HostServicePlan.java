@@ -39,8 +39,10 @@ record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phra
     static PlannedChange removal(PlannedChange draft, ClusterImage image, String member) {
         var answers = HostServices.without(image, List.of(member));
         answers.entrySet()
-                .removeIf(
-                        one -> one.getValue().isYes() && !one.getKey().needsAsking(image, member));
+                .removeIf(one ->
+                        one.getValue().isYes()
+                                && (one.getKey().equals(HostServices.OVN_GATEWAYS)
+                                        || !one.getKey().needsAsking(image, member)));
         return of(
                 draft,
                 answers,

@@ -4,7 +4,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /// A storage or network service that may depend on the members' hosts. Register it in
@@ -25,14 +24,10 @@ public interface HostService {
     Optional<ServiceAnswer> without(ClusterImage image, Collection<String> away);
 
     /// Returns whether [#without] needs an answer that only [#ask] gets.
-    default boolean needsAsking(ClusterImage image, String member) {
-        return false;
-    }
+    boolean needsAsking(ClusterImage image, String member);
 
     /// Asks whether the service works without one member. Blocks, and changes nothing.
     ///
     /// @throws HostShells.UnreachableException if the member's host cannot be used
-    default ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
-        return without(image, List.of(member)).orElseThrow();
-    }
+    ServiceAnswer ask(ClusterImage image, String member, HostShells hosts);
 }

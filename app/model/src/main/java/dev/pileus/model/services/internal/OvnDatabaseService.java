@@ -181,11 +181,19 @@ record OvnDatabaseService() implements HostService {
     /// Returns the test whether a member's `ovn-controller` was last found not to work.
     static Predicate<String> lostController(ClusterImage image) {
         var keys =
-                HostAnswers.recent(image, HostServices.OVN_DATABASES).stream()
-                        .limit(1)
-                        .flatMap(one -> one.faults().stream())
+                Stream.of(HostServices.OVN_DATABASES, HostServices.OVN_GATEWAYS)
+                        .flatMap(service -> controllerFaults(image, service).stream())
                         .map(Fault::key)
                         .toList();
         return member -> keys.contains(CONTROLLER + "@" + member);
+    }
+
+    /// Returns the faults of `ovn-controller` in the newest answer of a service.
+    static List<Fault> controllerFaults(ClusterImage image, HostService service) {
+        return HostAnswers.recent(image, service).stream()
+                .limit(1)
+                .flatMap(one -> one.faults().stream())
+                .filter(fault -> fault.key().startsWith(CONTROLLER))
+                .toList();
     }
 }

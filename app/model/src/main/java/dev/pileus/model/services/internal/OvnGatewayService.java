@@ -21,8 +21,26 @@ record OvnGatewayService() implements HostService {
         return UnreadPart.Part.NETWORKS;
     }
 
+    /// The question to the databases also checks each `ovn-controller`. It is asked here if they
+    /// run elsewhere.
+    @Override
+    public boolean needsAsking(ClusterImage image, String member) {
+        return !OvnStates.byUplink(image).isEmpty()
+                && !HostServices.OVN_DATABASES.needsAsking(image, member);
+    }
+
+    @Override
+    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+        return HostServices.OVN_DATABASES.ask(image, member, hosts);
+    }
+
     @Override
     public Optional<ServiceAnswer> without(ClusterImage image, Collection<String> away) {
+        return byRoles(image, away)
+                .map(answer -> answer.with(OvnDatabaseService.controllerFaults(image, this)));
+    }
+
+    private static Optional<ServiceAnswer> byRoles(ClusterImage image, Collection<String> away) {
         var uplinks = UplinkGateways.of(image, Map.of());
         if (uplinks.isEmpty()) {
             return Optional.empty();

@@ -101,6 +101,33 @@ class HostServicesTest {
     }
 
     @Test
+    void aGatewayNeedsItsControllerAlsoIfTheDatabasesRunElsewhere() {
+        var image =
+                Observations.add(
+                        withUplinks(Map.of("m2", true, "m3", false)),
+                        new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
+        var service = HostServices.OVN_GATEWAYS;
+        assertThat(HostServices.toAsk(image, "m1")).containsExactly(service);
+        var fault = new ServiceAnswer.Fault("controller@m2", false, true, Phrase.verbatim(""));
+        var said =
+                ServiceAnswer.of(State.UNKNOWN, "services.ovn.notFound", "")
+                        .with(List.of(fault))
+                        .askedAt(Instant.EPOCH);
+        var answer =
+                service.without(
+                                Observations.add(
+                                        image,
+                                        new HostAnswers(
+                                                Map.of(
+                                                        new HostAnswers.Question(service, "m1"),
+                                                        said))),
+                                List.of("m1"))
+                        .orElseThrow();
+        assertThat(answer.state()).isEqualTo(State.INTERRUPTS);
+        assertThat(answer.faults()).containsExactly(fault);
+    }
+
+    @Test
     void evacuatingTheLastGatewayNeedsAnAcknowledgement() {
         var plan =
                 new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
