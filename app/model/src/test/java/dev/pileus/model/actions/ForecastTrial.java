@@ -6,6 +6,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Operation;
+import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
@@ -406,8 +407,21 @@ final class ForecastTrial implements AutoCloseable {
         }
     }
 
+    /// Lists the instances. Soon after a member's restart, Incus may list its instances as Error,
+    /// which says nothing about them.
     private Map<InstanceKey, Instance> instances() {
-        return server.instances().list().stream()
+        return await("the states of the instances")
+                .atMost(SETTLED)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL)
+                .until(
+                        () -> server.instances().list(),
+                        all ->
+                                all.stream()
+                                        .allMatch(one ->
+                                                one.statusCode() != StatusCode.ERROR
+                                                        || down.contains(one.location())))
+                .stream()
                 .collect(Collectors.toMap(InstanceKey::of, one -> one));
     }
 
