@@ -49,7 +49,12 @@ enum HealthFault {
     FORMER_NAME("CERT_MISSING warning m9", "CERT_LEFTOVER warning m3"),
     UNTRUSTED("CERT_MISSING error m9"),
     NO_HEARTBEATS("MEMBER_OFFLINE error cluster"),
-    HALF_UPGRADED("VERSION_SKEW error m1", "VERSION_SKEW error m2"),
+    /// The newer m3 waits for the others, and answers no request meanwhile.
+    HALF_UPGRADED(
+            "MEMBER_SILENT error m3",
+            "NO_SPARE_VOTE error cluster",
+            "VERSION_SKEW error m1",
+            "VERSION_SKEW error m2"),
     NO_QUORUM("NO_SPARE_VOTE error cluster"),
     CEPH_POOLS("FEW_VOTERS warning cluster", "HEALING note cluster", "POOL_FULL error remote");
 
