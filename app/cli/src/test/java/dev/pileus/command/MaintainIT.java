@@ -173,7 +173,7 @@ class MaintainIT {
         var clock = Clock.systemUTC();
         var saved =
                 new SavedConnection(
-                        "",
+                        "lab",
                         List.of(Endpoint.parse(target)),
                         Optional.empty(),
                         new IdentityChoice.Own(),

@@ -133,7 +133,10 @@ class DatabaseRepairIT {
             window.run("cluster.repair");
             window.click("#wizard-next");
             window.awaitSaid("There is nothing to repair.");
-            assertThat(window.says(left)).isFalse();
+            assertThat(window.saidIn(".wizard"))
+                    .isNotEmpty()
+                    .noneMatch(text -> text.contains(left));
+            window.awaitSaid(left); // in Activity, which lists the repair
         }
     }
 

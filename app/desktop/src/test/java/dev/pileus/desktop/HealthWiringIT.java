@@ -26,6 +26,8 @@ class HealthWiringIT {
                             "{\"auth\":\"trusted\",\"config\":{\"core.https_address\":\":8443\"}}")
                     .tells("/1.0/cluster", "{\"enabled\":false}")
                     .tells("/1.0/cluster/members", "[]")
+                    .tells("/1.0/storage-pools", "[]")
+                    .tells("/1.0/networks", "[]")
                     .tells(
                             "/1.0/instances",
                             IntStream.range(0, 60)

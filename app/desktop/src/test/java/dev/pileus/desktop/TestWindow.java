@@ -147,6 +147,11 @@ public abstract class TestWindow implements AutoCloseable {
                 () -> said(scene().getRoot()).stream().anyMatch(one -> one.contains(text)));
     }
 
+    /// Returns the texts within one part of the window.
+    public List<String> saidIn(String selector) {
+        return FxThread.ask(() -> said(scene().lookup(selector)));
+    }
+
     public final void awaitSaid(String text) {
         awaitShown(text, () -> says(text));
     }
