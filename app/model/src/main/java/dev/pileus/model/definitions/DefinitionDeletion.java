@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// Deletes storage pools, networks, images, profiles or projects. Servers refuse to delete those in
 /// use.
@@ -22,6 +23,14 @@ import java.util.Map;
 /// @param users for each entity, the number of objects that use it
 public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands)
         implements StepPlan {
+    private static final Set<Class<?>> KINDS =
+            Set.of(
+                    Entity.StoragePool.class,
+                    Entity.Network.class,
+                    Entity.Image.class,
+                    Entity.Profile.class,
+                    Entity.Project.class);
+
     public DefinitionDeletion {
         users = Map.copyOf(users);
     }
@@ -42,7 +51,8 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
             case Entity.Network(var project, var name) -> now.network(project, name).isPresent();
             case Entity.Image(var project, var id) -> now.image(project, id).isPresent();
             case Entity.Profile(var project, var name) -> now.profile(project, name).isPresent();
-            default -> now.project(entity.name()).isPresent();
+            case Entity.Project(var name) -> now.project(name).isPresent();
+            default -> true; // stays in the plan, as its obstacle
         };
     }
 
@@ -119,6 +129,17 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
 
     @Override
     public List<Remark> obstacles() {
+        var unknown =
+                entities().stream()
+                        .filter(entity -> !KINDS.contains(entity.getClass()))
+                        .map(entity ->
+                                new Remark(
+                                        Tone.DANGER,
+                                        Phrase.of("definitions.delete.unknown", entity.name())))
+                        .toList();
+        if (!unknown.isEmpty()) {
+            return unknown;
+        }
         return entities().stream()
                 .filter(entity -> users.getOrDefault(entity, 0) > 0)
                 .map(entity ->
@@ -134,6 +155,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     @Override
     public List<Step> steps() {
         return entities().stream()
+                .filter(entity -> KINDS.contains(entity.getClass()))
                 .map(entity ->
                         new Step(
                                 entity.name(),
@@ -156,7 +178,8 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
             case Entity.Image image -> commands.of("image delete", image.name(), image.project());
             case Entity.Profile(var project, var name) ->
                     commands.of("profile delete", name, project);
-            default -> commands.of("project delete", entity.name(), "");
+            case Entity.Project(var name) -> commands.of("project delete", name, "");
+            default -> throw new IllegalArgumentException("Cannot delete " + entity);
         };
     }
 
@@ -171,7 +194,8 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
                         server.images().delete(project, fingerprint);
                 case Entity.Profile(var project, var name) ->
                         server.profiles().delete(project, name);
-                default -> server.projects().delete(entity.name());
+                case Entity.Project(var name) -> server.projects().delete(name);
+                default -> throw new IllegalArgumentException("Cannot delete " + entity);
             }
         }
     }

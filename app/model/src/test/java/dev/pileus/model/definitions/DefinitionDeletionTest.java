@@ -1,0 +1,33 @@
+package dev.pileus.model.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DefinitionDeletionTest {
+    @Test
+    void aGroupIsNotDeletedAsTheProjectOfItsName() {
+        var now =
+                Scene.of(Software.INCUS_NEWEST, "m1")
+                        .projectOn("shop", "default")
+                        .image()
+                        .definitions();
+        var plan =
+                DefinitionDeletion.of(
+                        List.of(new Entity.Group("shop")),
+                        now,
+                        new StockCommands(Product.INCUS, ""));
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.obstacles())
+                .extracting(Remark::headline)
+                .containsExactly(Phrase.of("definitions.delete.unknown", "shop"));
+    }
+}
