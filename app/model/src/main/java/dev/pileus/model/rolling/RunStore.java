@@ -135,12 +135,7 @@ final class RunStore {
     private void write(Path file, String text) {
         try {
             AtomicFile.write(file, text);
-            if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                // Syncs the directory to make the rename durable.
-                try (var directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-                    directory.force(true);
-                }
-            }
+
         } catch (IOException failed) {
             throw unwritable(file, failed);
         }

@@ -5,7 +5,6 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -59,9 +58,7 @@ final class SetupFile {
             // must traverse /var/lib/pileus to reach the engine's folder.
             Files.createDirectories(folder);
             AtomicFile.write(file, Json.mapper().writeValueAsString(new Stored(VERSION, setup)));
-            try (var directory = FileChannel.open(folder)) {
-                directory.force(true);
-            }
+
         } catch (IOException e) {
             throw new CloudException(
                     Notice.error("host.record.unwritable", file.toString(), e.toString()), e);

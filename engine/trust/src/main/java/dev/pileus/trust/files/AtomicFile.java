@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Writes small files atomically, so that they are never visible incomplete or with wider
+/// Writes small files atomically and durably. They are never visible incomplete or with wider
 /// permissions. Without POSIX permissions (Windows), the user's profile directory protects them.
 public final class AtomicFile {
     private static final String OWNER_DIRECTORY = "rwx------";
@@ -42,6 +42,24 @@ public final class AtomicFile {
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);
+        }
+        syncRename(directory);
+    }
+
+    /// Makes a rename survive a power loss, where a directory can be synced: not on Windows,
+    /// without the right to list it, or on some shared folders.
+    private static void syncRename(Path directory) throws IOException {
+        if (!hasPermissions(directory) || !Files.isReadable(directory)) {
+            return;
+        }
+        try (var channel = FileChannel.open(directory)) {
+            channel.force(true);
+        } catch (IOException failed) {
+            if (!Files.getFileStore(directory)
+                    .type()
+                    .matches("cifs|smb.*|.*fuse.*|vboxsf|9p|webdav")) {
+                throw failed;
+            }
         }
     }
 
