@@ -6,6 +6,7 @@ import static dev.pileus.command.CommandTree.options;
 import static dev.pileus.command.CommandTree.withDescendants;
 import static java.util.stream.Collectors.joining;
 
+import dev.pileus.api.internal.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,15 @@ public final class ShellCompletion {
                     if (option.arity().max() > 0) {
                         cases.append(
                                 bashCase(
-                                        quote(command.qualifiedName() + ":" + name),
+                                        ShellWords.quoted(command.qualifiedName() + ":" + name),
                                         bashValue(option)));
                     }
                 }
             }
-            var offer = "words=" + quote(String.join(" ", words));
+            var offer = "words=" + ShellWords.quoted(String.join(" ", words));
             cases.append(
                     bashCase(
-                            quote(command.qualifiedName() + ":") + "*",
+                            ShellWords.quoted(command.qualifiedName() + ":") + "*",
                             command.positionalParameters().stream()
                                             .anyMatch(ShellCompletion::isPath)
                                     ? "if [[ $typed == -* ]]; then "
@@ -69,7 +70,7 @@ public final class ShellCompletion {
     private static String bashValue(OptionSpec option) {
         return isPath(option)
                 ? "compopt -o default"
-                : "words=" + quote(String.join(" ", choices(option)));
+                : "words=" + ShellWords.quoted(String.join(" ", choices(option)));
     }
 
     public static String zsh(CommandSpec root) {
@@ -94,8 +95,11 @@ public final class ShellCompletion {
                                 .map(CommandSpec::name)
                                 .collect(joining(" ", ":command:(", ")")));
             }
-            cases.append("        ").append(quote(command.qualifiedName())).append(") _arguments");
-            specifications.forEach(one -> cases.append(" \\\n            ").append(quote(one)));
+            cases.append("        ")
+                    .append(ShellWords.quoted(command.qualifiedName()))
+                    .append(") _arguments");
+            specifications.forEach(
+                    one -> cases.append(" \\\n            ").append(ShellWords.quoted(one)));
             cases.append(" ;;\n");
         }
         return """
@@ -132,7 +136,7 @@ public final class ShellCompletion {
     private static String subcommands(CommandSpec root) {
         return withDescendants(root).stream()
                 .skip(1)
-                .map(command -> quote(command.qualifiedName()))
+                .map(command -> ShellWords.quoted(command.qualifiedName()))
                 .collect(joining(" | "));
     }
 
@@ -150,9 +154,5 @@ public final class ShellCompletion {
 
     private static boolean isPath(ArgSpec argument) {
         return argument.type() == Path.class;
-    }
-
-    private static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -1,17 +1,15 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One command of the stock client, built word by word. Keeps arguments apart from flags, so that a
 /// name that begins with a dash stays an argument. Not thread-safe.
 public final class StockCommand {
-    /// Matches words that need no quoting in a POSIX shell.
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
 
     private final List<String> start;
     private final List<Word> words = new ArrayList<>();
@@ -63,6 +61,6 @@ public final class StockCommand {
 
     /// Quotes a word for a POSIX shell, if it needs that.
     public static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return ShellWords.quotedIfNeeded(word);
     }
 }

@@ -1,9 +1,9 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
+import dev.pileus.api.internal.ShellWords;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// Builds the shell commands that inspect and repair the database on a member.
 ///
@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 ///   without a quorum may never reach
 public record AdminCommands(
         Product product, String admin, String stateDirectory, String stop, String start) {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
     private static final String INCUS_DIRECTORY = "/var/lib/incus";
     private static final Set<Path> INCUS_RUN_DIRECTORIES =
             Set.of(Path.of("/run/incus"), Path.of("/var/run/incus"));
@@ -76,7 +75,7 @@ public record AdminCommands(
 
     /// Returns the path of a file in the state directory, as one word for a shell.
     String file(String name) {
-        return quoted(stateDirectory + "/" + name);
+        return ShellWords.quotedIfNeeded(stateDirectory + "/" + name);
     }
 
     /// Returns the command that prints the database members as YAML.
@@ -105,7 +104,10 @@ public record AdminCommands(
             { tar -czf $copy.new database%s; } && tar -tzf $copy.new > /dev/null && mv $copy.new $copy )
         } && ls -l $copy\
         """
-                .formatted(quoted(stateDirectory), quoted(name), orElse);
+                .formatted(
+                        ShellWords.quotedIfNeeded(stateDirectory),
+                        ShellWords.quotedIfNeeded(name),
+                        orElse);
     }
 
     /// Returns the command that makes this member the only database member.
@@ -115,7 +117,7 @@ public record AdminCommands(
 
     /// Returns the command that removes a Raft node that is no longer a cluster member.
     public String removeRaftNode(String address) {
-        return confirmed(cluster("remove-raft-node " + quoted(address)));
+        return confirmed(cluster("remove-raft-node " + ShellWords.quotedIfNeeded(address)));
     }
 
     /// Returns the command that opens the member list in an editor, to change addresses. All
@@ -129,7 +131,7 @@ public record AdminCommands(
     ///
     /// @param members the YAML returned by [RaftMembers#moved]
     public String edit(String members) {
-        return "printf %%s %s | %s".formatted(quoted(members), cluster("edit"));
+        return "printf %%s %s | %s".formatted(ShellWords.quotedIfNeeded(members), cluster("edit"));
     }
 
     /// Answers the confirmation prompt on standard input: the stock client consumes `-q` instead of
@@ -148,7 +150,7 @@ public record AdminCommands(
     }
 
     private String tool(String words) {
-        var directory = quoted(stateDirectory);
+        var directory = ShellWords.quotedIfNeeded(stateDirectory);
         return switch (product) {
             // Unsets INCUS_DIR for the default directory: with it set, the tool does not look for
             // the socket in /run/incus.
@@ -159,10 +161,5 @@ public record AdminCommands(
             case LXD -> "LXD_DIR=%s %s %s".formatted(directory, admin, words);
             case PILEUS -> "%s %s --state-dir %s".formatted(admin, words, directory);
         };
-    }
-
-    /// Quotes a string as one word for a POSIX shell.
-    static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

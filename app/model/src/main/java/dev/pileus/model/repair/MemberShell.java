@@ -1,5 +1,6 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.api.internal.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public record MemberShell(String host) implements CommandShell {
     /// need `sudo` without a password.
     static String asRoot(String command) {
         return "if [ \"$(id -u)\" = 0 ]; then %1$s\nelse sudo -n sh -c %2$s; fi"
-                .formatted(command, AdminCommands.quoted(command));
+                .formatted(command, ShellWords.quotedIfNeeded(command));
     }
 
     /// Returns a command line that runs the script, in printable ASCII without double quotes, which

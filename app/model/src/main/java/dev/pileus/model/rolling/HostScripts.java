@@ -1,5 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.internal.ShellWords;
+
 /// The shell scripts that wrap the administrator's commands on a member's host.
 ///
 /// A job runs in the background and writes to a folder on its host. It starts only if it can create
@@ -24,7 +26,7 @@ final class HostScripts {
             sh %2$s "$job" < /dev/null > /dev/null 2>&1 &
         elif [ ! -d "$job" ]; then echo %3$sended 126; exit 0; fi
         """
-                        .formatted(Templates.quoted(folder), Templates.quoted(command), MARK)
+                        .formatted(ShellWords.quoted(folder), ShellWords.quoted(command), MARK)
                 + report(folder);
     }
 
@@ -36,7 +38,7 @@ final class HostScripts {
         elif [ -d "$job" ]; then echo %2$srunning
         else echo %2$sabsent; fi\
         """
-                .formatted(Templates.quoted(folder), MARK);
+                .formatted(ShellWords.quoted(folder), MARK);
     }
 
     /// Wraps the backup command so that its output is stored in the file only if it is a complete
@@ -51,7 +53,7 @@ final class HostScripts {
           { echo 'The output is not a complete SQL dump'; exit 1; }
         mv "$dump.new" "$dump" && { sync "$dump" 2> /dev/null || sync; }\
         """
-                .formatted(Templates.quoted(file), command);
+                .formatted(ShellWords.quoted(file), command);
     }
 
     /// Returns the script that reports like a job, with code 0 only if the file ends as a dump
@@ -61,7 +63,7 @@ final class HostScripts {
         if tail -n 3 %1$s | grep -q 'COMMIT;'; then echo %2$sended 0
         else echo %2$sended 1; echo 'No complete SQL dump in' %1$s; fi\
         """
-                .formatted(Templates.quoted(file), MARK);
+                .formatted(ShellWords.quoted(file), MARK);
     }
 
     /// Returns the script that reads the boot id twice and prints it only if both readings match,
@@ -71,6 +73,6 @@ final class HostScripts {
         one=$(sh -c %1$s) && two=$(sh -c %1$s) || exit
         [ "$one" != "$two" ] || printf '\\n%2$s%%s\\n' "$(printf %%s "$one" | tr '\\n' ' ')"\
         """
-                .formatted(Templates.quoted(command), MARK);
+                .formatted(ShellWords.quoted(command), MARK);
     }
 }

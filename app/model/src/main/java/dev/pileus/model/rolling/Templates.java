@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
@@ -39,7 +40,7 @@ final class Templates {
                                 return value;
                             }
                             var name = "PILEUS_" + found.group(1).toUpperCase(Locale.ROOT);
-                            variables.add(name + "=" + quoted(value) + "; ");
+                            variables.add(name + "=" + ShellWords.quoted(value) + "; ");
                             return Matcher.quoteReplacement(
                                     reference(name, template.substring(0, found.start())));
                         });
@@ -114,10 +115,5 @@ final class Templates {
 
     private static boolean isPlain(String value) {
         return PLAIN.matcher(value).matches();
-    }
-
-    /// Quotes a text as one word for a POSIX shell.
-    static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -58,7 +59,10 @@ final class StartHook implements AutoCloseable {
 
     /// Returns the LXC configuration line that installs the hook.
     String config() {
-        return "lxc.hook.start-host = timeout 60 sh -c '" + SCRIPT + "' " + quoted(folder);
+        return "lxc.hook.start-host = timeout 60 sh -c '"
+                + SCRIPT
+                + "' "
+                + ShellWords.quoted(folder.toString());
     }
 
     /// Returns the configuration line of a stop hook that creates a marker file when the container
@@ -66,11 +70,7 @@ final class StartHook implements AutoCloseable {
     /// up the ID mapping again.
     static String onReboot(Path file) {
         return "lxc.hook.stop = sh -c 'test \"$LXC_TARGET\" != reboot || : > \"$0\"' "
-                + quoted(file);
-    }
-
-    private static String quoted(Path path) {
-        return "'" + path.toString().replace("'", "'\\''") + "'";
+                + ShellWords.quoted(file.toString());
     }
 
     private void serve(LongConsumer work) {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.wizards.connect;
 
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
@@ -120,6 +121,6 @@ final class TrustPage {
 
     private static String quoted(Path path) {
         var text = path.toString();
-        return text.matches("[\\w./:\\\\@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return text.matches("[\\w./:\\\\@+-]+") ? text : ShellWords.quoted(text);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.model.services.internal;
 
 import dev.pileus.api.Json;
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -76,7 +77,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
         var clients =
                 cluster.equals(HostStatements.CEPH)
                         ? CLIENTS
-                        : List.of("ceph --cluster=" + ScriptReply.quoted(cluster));
+                        : List.of("ceph --cluster=" + ShellWords.quoted(cluster));
         var script =
                 IntStream.range(0, clients.size())
                         .mapToObj(index -> attempt(index, clients.get(index)))
@@ -151,7 +152,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
                                 .formatted(
                                         kind,
                                         ids.stream()
-                                                .map(ScriptReply::quoted)
+                                                .map(ShellWords::quoted)
                                                 .collect(Collectors.joining(" ")))));
         var replies = ScriptReply.run(hosts, member, script.toString());
         return daemons.keySet().stream().map(kind -> ScriptReply.in(replies, kind)).toList();

@@ -1,5 +1,6 @@
 package dev.pileus.model.services.internal;
 
+import dev.pileus.api.internal.ShellWords;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
@@ -73,7 +74,7 @@ record OtherService() implements HostService {
                         ScriptReply.run(
                                 hosts,
                                 member,
-                                "say gate timeout 50 sh -c " + ScriptReply.quoted(command)),
+                                "say gate timeout 50 sh -c " + ShellWords.quoted(command)),
                         "gate");
         if (NOT_STARTED.contains(reply.exitCode())) {
             throw new HostShells.UnreachableException(reply.failure());

@@ -65,8 +65,4 @@ record ScriptReply(int exitCode, String output) {
         var plain = text.replaceAll("\\p{Cc}+", " ").strip();
         return plain.substring(Math.max(0, plain.length() - LONGEST));
     }
-
-    static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
-    }
 }
