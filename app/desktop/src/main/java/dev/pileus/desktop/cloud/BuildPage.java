@@ -1,9 +1,10 @@
 package dev.pileus.desktop.cloud;
 
 import static dev.pileus.desktop.cloud.CloudNodes.column;
-import static dev.pileus.desktop.cloud.CloudNodes.row;
+import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.BuildProgress;
 import dev.pileus.model.text.Messages;
@@ -47,7 +48,7 @@ final class BuildPage {
         var again =
                 new VBox(
                         6,
-                        CloudNodes.paragraph(messages.text("cloud.build.rejoin"), "quiet-text"),
+                        Widgets.paragraph(messages.text("cloud.build.rejoin"), "quiet-text"),
                         new PassphraseBox(session, messages, shown));
         Runnable update =
                 () -> {
@@ -75,7 +76,7 @@ final class BuildPage {
     }
 
     private Node server(BuildProgress.Row server) {
-        var name = CloudNodes.label(messages.text(server.name()), "server-name");
+        var name = Widgets.label(messages.text(server.name()), "server-name");
         name.setAccessibleText(messages.text(server.spoken()));
         var line = row(0, column(NAME, name));
         for (var state : server.phases()) {
@@ -87,10 +88,7 @@ final class BuildPage {
                                             : column(PHASE, CloudNodes.mark(state.tone()))));
         }
         line.getChildren()
-                .add(
-                        column(
-                                STEP,
-                                CloudNodes.paragraph(messages.text(server.step()), "field-note")));
+                .add(column(STEP, Widgets.paragraph(messages.text(server.step()), "field-note")));
         line.getStyleClass().add("cloud-row");
         return line;
     }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.cloud;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CheckList;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.text.Messages;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -50,33 +50,18 @@ final class CloudNodes {
         return String.join("-", parts).replace("/dev/", "").replaceAll("[^\\w-]", "-");
     }
 
-    static Label label(String text, String styleClass) {
-        var label = new Label(text);
-        label.getStyleClass().add(styleClass);
-        return label;
-    }
-
-    /// Creates a label that wraps and is never cut off.
-    static Label paragraph(String text, String styleClass) {
-        var label = label(text, styleClass);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.setMaxWidth(Double.MAX_VALUE);
-        return label;
-    }
-
     /// Creates a small label for a remark, coloured by its severity.
     static Label note(Messages messages, Remark remark) {
-        var label = paragraph(messages.text(remark.sentences()), "field-note");
+        var label = Widgets.paragraph(messages.text(remark.sentences()), "field-note");
         ToneStyle.paint(label, remark.tone());
         return label;
     }
 
     static Node box(Messages messages, Remark remark) {
-        var box = new VBox(paragraph(messages.text(remark.headline()), "verdict-title"));
+        var box = new VBox(Widgets.paragraph(messages.text(remark.headline()), "verdict-title"));
         var detail = messages.text(remark.detail());
         if (!detail.isEmpty()) {
-            box.getChildren().add(paragraph(detail, "verdict-advice"));
+            box.getChildren().add(Widgets.paragraph(detail, "verdict-advice"));
         }
         box.getStyleClass().addAll("verdict", remark.tone().styleClass());
         return box;
@@ -84,7 +69,8 @@ final class CloudNodes {
 
     /// Creates the heading of a column, in capitals if it is English.
     static HBox heading(Messages messages, double width, Phrase text) {
-        return column(width, label(messages.text(text).toUpperCase(Locale.ROOT), "caption"));
+        return column(
+                width, Widgets.label(messages.text(text).toUpperCase(Locale.ROOT), "caption"));
     }
 
     static Button link(String id, String text, Runnable action) {
@@ -140,21 +126,9 @@ final class CloudNodes {
         return box;
     }
 
-    static HBox row(double spacing, Node... nodes) {
-        var row = new HBox(spacing, nodes);
-        row.setAlignment(Pos.CENTER_LEFT);
-        return row;
-    }
-
-    static Region gap() {
-        var gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
-    }
-
     /// Wraps nodes as a table column. Rows whose columns have the same widths line up.
     static HBox column(double width, Node... content) {
-        var column = row(8, content);
+        var column = Widgets.row(8, content);
         column.setMinWidth(0);
         column.setPrefWidth(width);
         HBox.setHgrow(column, Priority.ALWAYS);

@@ -2,12 +2,13 @@ package dev.pileus.desktop.cloud;
 
 import static dev.pileus.desktop.cloud.CloudNodes.column;
 import static dev.pileus.desktop.cloud.CloudNodes.id;
-import static dev.pileus.desktop.cloud.CloudNodes.label;
-import static dev.pileus.desktop.cloud.CloudNodes.row;
+import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudChoices;
 import dev.pileus.model.cloud.DiskUses;
@@ -82,7 +83,7 @@ final class DiskSection {
                         choices.get().member(server).failureDomain(),
                         text -> choices.set(choices.get().withFailureDomain(server, text)));
         domain.setPromptText("default");
-        var content = new VBox(4, disks, files, row(8, title, domain, CloudNodes.gap(), add));
+        var content = new VBox(4, disks, files, row(8, title, domain, Widgets.gap(), add));
         content.getStyleClass().add("section-content");
         return content;
     }
@@ -117,7 +118,7 @@ final class DiskSection {
 
     private Node unusable(DiskUses.Row disk) {
         var reason = disk.reason().map(Remark::headline).orElse(Phrase.verbatim(""));
-        return CloudNodes.paragraph(
+        return Widgets.paragraph(
                 messages.text(Phrase.of("cloud.disks.unusable", reason)), "field-note");
     }
 

@@ -1,8 +1,9 @@
 package dev.pileus.desktop.cloud;
 
-import static dev.pileus.desktop.cloud.CloudNodes.row;
+import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudChoices;
@@ -74,7 +75,7 @@ final class DisksPage {
     }
 
     private Node settings(double width, String key, Node content) {
-        var box = new VBox(6, CloudNodes.label(messages.text(key), "field-title"), content);
+        var box = new VBox(6, Widgets.label(messages.text(key), "field-title"), content);
         box.setPrefWidth(width);
         HBox.setHgrow(box, Priority.ALWAYS);
         return box;
@@ -141,7 +142,7 @@ final class DisksPage {
                         CloudChoices.HEALING_DELAYS,
                         seconds -> messages.text(CloudReview.healing(seconds)),
                         seconds -> change(before -> before.withHealing(seconds)));
-        var title = CloudNodes.label(messages.text("cloud.disks.healing"), "cell-text");
+        var title = Widgets.label(messages.text("cloud.disks.healing"), "cell-text");
         title.setLabelFor(healing);
         return new VBox(8, cephfs, notes(obstacles), row(8, title, healing));
     }

@@ -2,11 +2,12 @@ package dev.pileus.desktop.cloud;
 
 import static dev.pileus.desktop.cloud.CloudNodes.column;
 import static dev.pileus.desktop.cloud.CloudNodes.heading;
-import static dev.pileus.desktop.cloud.CloudNodes.label;
 import static dev.pileus.desktop.cloud.CloudNodes.link;
-import static dev.pileus.desktop.cloud.CloudNodes.row;
+import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.ServerRow;
 import dev.pileus.model.cloud.ServerSearch;
@@ -67,7 +68,7 @@ final class FindPage {
         var invitation =
                 new VBox(
                         6,
-                        CloudNodes.paragraph(messages.text("cloud.find.run"), "quiet-text"),
+                        Widgets.paragraph(messages.text("cloud.find.run"), "quiet-text"),
                         new PassphraseBox(session, messages, shown));
         return CloudNodes.page(
                 new Form(messages, shown).add(invitation).add(table()).add(remarks), "cloud-find");
@@ -86,7 +87,7 @@ final class FindPage {
         var rows = new RowBox<>(0, this::server);
         rows.setId("cloud-servers");
         CloudNodes.alignWith(rows, head);
-        var nothing = CloudNodes.paragraph(messages.text("cloud.find.none"), "quiet-text");
+        var nothing = Widgets.paragraph(messages.text("cloud.find.none"), "quiet-text");
         nothing.getStyleClass().add("cloud-row");
         shown.follow(
                 session.servers,
@@ -123,7 +124,7 @@ final class FindPage {
                                         label(messages.text(server.hardware()), "cell-text")),
                                 column(
                                         DISKS,
-                                        CloudNodes.paragraph(
+                                        Widgets.paragraph(
                                                 messages.text(server.freeDisks()), "cell-text")),
                                 column(
                                         CHECKS,
@@ -165,7 +166,7 @@ final class FindPage {
         shown.follow(session.status, _ -> update.run());
         shown.follow(session.checking, _ -> update.run());
         shown.follow(session.failure, _ -> update.run());
-        return row(8, where, CloudNodes.gap(), again, add);
+        return row(8, where, Widgets.gap(), again, add);
     }
 
     private Node addressLine() {

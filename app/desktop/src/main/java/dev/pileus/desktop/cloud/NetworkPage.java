@@ -6,6 +6,7 @@ import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.CloudSpec.Network.Kind;
 import dev.pileus.cloud.HostReport;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudChoices;
@@ -113,7 +114,7 @@ final class NetworkPage {
 
     private Node subnet(
             String name, String value, BiFunction<CloudChoices, String, CloudChoices> edit) {
-        var title = CloudNodes.label(messages.text("cloud.subnet." + name), "field-title");
+        var title = Widgets.label(messages.text("cloud.subnet." + name), "field-title");
         var field =
                 CloudNodes.field(
                         id("cloud-subnet", name),
@@ -126,7 +127,7 @@ final class NetworkPage {
                         4,
                         title,
                         field,
-                        CloudNodes.paragraph(
+                        Widgets.paragraph(
                                 messages.text("cloud.subnet.hint." + name), "field-note"));
         box.setPrefWidth(SUBNET_WIDTH);
         HBox.setHgrow(box, Priority.ALWAYS);
@@ -177,15 +178,15 @@ final class NetworkPage {
             var reason = nic.obstacle().map(NoticeTexts::of).map(messages::text).orElse("");
             list.getChildren()
                     .add(
-                            CloudNodes.row(
+                            Widgets.row(
                                     0,
                                     CloudNodes.column(150, button),
                                     CloudNodes.column(
                                             200,
-                                            CloudNodes.paragraph(
+                                            Widgets.paragraph(
                                                     String.join(", ", nic.addresses()), "mono")),
                                     CloudNodes.column(
-                                            470, CloudNodes.paragraph(reason, "field-note"))));
+                                            470, Widgets.paragraph(reason, "field-note"))));
         }
         return list;
     }

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.cloud;
 
-import static dev.pileus.desktop.cloud.CloudNodes.gap;
-import static dev.pileus.desktop.cloud.CloudNodes.label;
-import static dev.pileus.desktop.cloud.CloudNodes.row;
+import static dev.pileus.desktop.theme.internal.Widgets.gap;
+import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.CopyBox;

@@ -2,6 +2,7 @@ package dev.pileus.desktop.cloud;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudReview;
@@ -50,7 +51,7 @@ final class ReviewPage {
                         messages.text("cloud.review.steps", steps.size()),
                         false,
                         () ->
-                                CloudNodes.paragraph(
+                                Widgets.paragraph(
                                         messages.text(new Phrase.Joined("\n", steps)),
                                         "section-content"));
         var form =
@@ -72,7 +73,7 @@ final class ReviewPage {
     private Node erasures(BooleanProperty confirmed) {
         var lines = review.erasures();
         if (lines.isEmpty()) {
-            return CloudNodes.paragraph(messages.text("cloud.review.nothingErased"), "quiet-text");
+            return Widgets.paragraph(messages.text("cloud.review.nothingErased"), "quiet-text");
         }
         var list = new VBox(3);
         list.setId("cloud-erasures");
@@ -80,16 +81,14 @@ final class ReviewPage {
             var content = CloudNodes.note(messages, line.content());
             list.getChildren()
                     .add(
-                            CloudNodes.row(
+                            Widgets.row(
                                     0,
                                     CloudNodes.column(
-                                            130,
-                                            CloudNodes.paragraph(line.server(), "server-name")),
-                                    CloudNodes.column(
-                                            140, CloudNodes.paragraph(line.path(), "mono")),
+                                            130, Widgets.paragraph(line.server(), "server-name")),
+                                    CloudNodes.column(140, Widgets.paragraph(line.path(), "mono")),
                                     CloudNodes.column(
                                             240,
-                                            CloudNodes.paragraph(
+                                            Widgets.paragraph(
                                                     messages.text(line.description()),
                                                     "cell-text")),
                                     CloudNodes.column(320, content)));
@@ -106,7 +105,7 @@ final class ReviewPage {
         var box =
                 new VBox(
                         8,
-                        CloudNodes.label(
+                        Widgets.label(
                                 messages.text("cloud.review.erased", lines.size()), "field-title"),
                         scroll,
                         tick);
@@ -128,7 +127,7 @@ final class ReviewPage {
                                             chooser.showSaveDialog(outcome.getScene().getWindow()))
                                     .ifPresent(file -> save(file.toPath(), outcome));
                         });
-        return CloudNodes.row(8, save, outcome);
+        return Widgets.row(8, save, outcome);
     }
 
     private void save(Path file, RowBox<Remark> outcome) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.cloud;
 
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.text.Tone;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ final class Section extends VBox {
     /// The maximum number of servers for which the per-server sections start expanded.
     static final int MOST_UNFOLDED = 5;
 
-    private final Label summary = CloudNodes.label("", "field-note");
+    private final Label summary = Widgets.label("", "field-note");
     private final Button toggle;
     private final Supplier<Node> content;
     private @Nullable Node drawn;
@@ -30,7 +31,7 @@ final class Section extends VBox {
         toggle = CloudNodes.link(id, title, () -> unfold(drawn == null || !drawn.isVisible()));
         getStyleClass().add("cloud-section");
         HBox.setHgrow(summary, Priority.ALWAYS);
-        getChildren().add(CloudNodes.row(12, toggle, summary));
+        getChildren().add(Widgets.row(12, toggle, summary));
         unfold(unfolded);
     }
 

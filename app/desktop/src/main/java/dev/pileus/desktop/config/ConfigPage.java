@@ -2,6 +2,7 @@ package dev.pileus.desktop.config;
 
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.text.Messages;
@@ -56,7 +57,11 @@ final class ConfigPage {
         button.getStyleClass().add("link");
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.setOnAction(_ -> enlarge.run());
-        var page = page("config-", row(volatileKeys, gap(), button), row(gap(), reload, apply));
+        var page =
+                page(
+                        "config-",
+                        row(volatileKeys, Widgets.gap(), button),
+                        row(Widgets.gap(), reload, apply));
         page.getStyleClass().addAll("inspector-page", "config");
         return page;
     }
@@ -69,7 +74,10 @@ final class ConfigPage {
         button.setCancelButton(true);
         button.setOnAction(_ -> close.run());
         var page =
-                page("config-large-", row(title), row(volatileKeys, gap(), button, reload, apply));
+                page(
+                        "config-large-",
+                        row(title),
+                        row(volatileKeys, Widgets.gap(), button, reload, apply));
         page.getStyleClass().add("dialog-card");
         page.setMaxWidth(WIDEST);
         return page;
@@ -166,11 +174,5 @@ final class ConfigPage {
         var row = new HBox(8, parts);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
-    }
-
-    private static Region gap() {
-        var gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
     }
 }

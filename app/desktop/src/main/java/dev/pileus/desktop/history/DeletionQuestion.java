@@ -3,6 +3,7 @@ package dev.pileus.desktop.history;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -19,7 +20,7 @@ record DeletionQuestion(Shell shell, Runnable delete) implements Content {
 
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
-        var title = RecentChanges.label(messages.text("history.delete.title"), "dialog-title");
+        var title = Widgets.label(messages.text("history.delete.title"), "dialog-title");
         var loss = new Label(messages.text("history.delete.loss"));
         loss.setWrapText(true);
         var cancel = new Button(messages.text("wizard.cancel"));

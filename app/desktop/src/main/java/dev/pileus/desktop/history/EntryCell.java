@@ -1,6 +1,6 @@
 package dev.pileus.desktop.history;
 
-import static dev.pileus.desktop.history.RecentChanges.label;
+import static dev.pileus.desktop.theme.internal.Widgets.label;
 
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.history.EntryTexts;

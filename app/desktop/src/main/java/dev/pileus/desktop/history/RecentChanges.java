@@ -4,6 +4,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.model.history.HistoryRecorder.Status;
@@ -16,7 +17,6 @@ import javafx.geometry.HPos;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -69,7 +69,7 @@ public final class RecentChanges implements Content {
     }
 
     private Node heading(Messages messages) {
-        var title = label(messages.text("history.recent"), "history-heading");
+        var title = Widgets.label(messages.text("history.recent"), "history-heading");
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
         var link = new Button(messages.text("history.title"));
@@ -92,29 +92,23 @@ public final class RecentChanges implements Content {
             say(rows, messages.text("history.empty"));
         }
         for (var entry : entries) {
-            var time = label(messages.text(new Phrase.Moment(entry.at())), "history-quiet");
+            var time = Widgets.label(messages.text(new Phrase.Moment(entry.at())), "history-quiet");
             time.setMinWidth(Region.USE_PREF_SIZE);
             var gap = entry.content() instanceof RecordedEntry.Gap;
             var sentence =
-                    label(
+                    Widgets.label(
                             messages.text(EntryTexts.sentence(entry)).replace('\n', ' '),
                             gap ? "quiet-text" : "history-sentence");
             ToneStyle.paint(sentence, entry.tone());
-            var author = label(messages.text(EntryTexts.author(entry)), "history-quiet");
+            var author = Widgets.label(messages.text(EntryTexts.author(entry)), "history-quiet");
             rows.addRow(rows.getRowCount(), time, sentence, author);
         }
     }
 
     private static void say(GridPane rows, String text) {
-        var label = label(text, "quiet-text");
+        var label = Widgets.label(text, "quiet-text");
         label.setWrapText(true);
         rows.getChildren().clear();
         rows.add(label, 0, 0, 3, 1);
-    }
-
-    static Label label(String text, String style) {
-        var label = new Label(text);
-        label.getStyleClass().add(style);
-        return label;
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.text.Messages;
@@ -43,10 +44,10 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                                 .flatMap(List::stream)
                                 .toList()));
         nodes.add(
-                RollingNodes.row(
+                Widgets.row(
                         0,
                         RollingNodes.heading(messages, Phrase.of("rolling.stage.checks")),
-                        RollingNodes.gap(),
+                        Widgets.gap(),
                         RollingNodes.link(
                                 "rolling-check-again",
                                 messages.text("rolling.checkAgain"),
@@ -54,8 +55,7 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         nodes.addAll(GateList.of(messages, gates()));
         plan.notes()
                 .forEach(note ->
-                        nodes.add(
-                                RollingNodes.paragraph(messages.text(note.sentences()), "faint")));
+                        nodes.add(Widgets.paragraph(messages.text(note.sentences()), "faint")));
         plan.acknowledgement()
                 .filter(_ -> plan.canStart())
                 .ifPresent(statement -> {
@@ -110,20 +110,19 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         list.setPrefHeight(Math.min(MOST_ROWS, items.size()) * ROW + 12);
         list.setCellFactory(_ -> new Line());
         var content =
-                new VBox(
-                        8, RollingNodes.label(messages.text("rolling.order"), "field-title"), list);
+                new VBox(8, Widgets.label(messages.text("rolling.order"), "field-title"), list);
         if (!page.plan().turns().isEmpty()) {
             content.getChildren()
-                    .add(RollingNodes.paragraph(messages.text("rolling.order.note"), "field-note"));
+                    .add(Widgets.paragraph(messages.text("rolling.order.note"), "field-note"));
         }
         return RollingNodes.styled(content);
     }
 
     private final class Line extends ListCell<PlanOutline.Item> {
-        private final Label number = RollingNodes.label("", "faint");
-        private final Label text = RollingNodes.label("", "gate");
-        private final Label remark = RollingNodes.label("", "faint");
-        private final HBox line = RollingNodes.row(8, number, text, RollingNodes.gap(), remark);
+        private final Label number = Widgets.label("", "faint");
+        private final Label text = Widgets.label("", "gate");
+        private final Label remark = Widgets.label("", "faint");
+        private final HBox line = Widgets.row(8, number, text, Widgets.gap(), remark);
 
         Line() {
             setPrefWidth(0);

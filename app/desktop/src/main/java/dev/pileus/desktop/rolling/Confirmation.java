@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -44,13 +45,13 @@ record Confirmation(
         var card =
                 new VBox(
                         16,
-                        RollingNodes.paragraph(messages.text(title), "dialog-title"),
-                        RollingNodes.paragraph(messages.text(explanation), "explanation"));
+                        Widgets.paragraph(messages.text(title), "dialog-title"),
+                        Widgets.paragraph(messages.text(explanation), "explanation"));
         remarks.forEach(remark -> card.getChildren().add(RemarkBox.of(remark, messages)));
-        var cancel = RollingNodes.button("rolling-cancel", messages.text("wizard.cancel"), close);
+        var cancel = Widgets.button("rolling-cancel", messages.text("wizard.cancel"), close);
         cancel.setCancelButton(true);
         var confirm =
-                RollingNodes.button(
+                Widgets.button(
                         "rolling-confirm",
                         messages.text(button),
                         () -> {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class GateList {
             var open = first || awaited != StepMark.Look.RUNNING ? awaited : StepMark.Look.PENDING;
             var look = StepMark.Look.of(gate, open);
             var text =
-                    RollingNodes.paragraph(
+                    Widgets.paragraph(
                             messages.text(gate.text()),
                             look == StepMark.Look.PENDING ? "gate-later" : "gate");
             text.setAccessibleText(
@@ -39,7 +40,7 @@ final class GateList {
                             gate.isPassed() ? "rolling.gate.passed" : "rolling.gate.open",
                             text.getText()));
             HBox.setHgrow(text, Priority.ALWAYS);
-            var line = RollingNodes.row(12, new StepMark(look), text);
+            var line = Widgets.row(12, new StepMark(look), text);
             if (first && !gate.isPassed()) {
                 first = false;
                 wait.ifPresent(line.getChildren()::add);

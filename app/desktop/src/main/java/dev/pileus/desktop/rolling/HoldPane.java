@@ -1,5 +1,6 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RunState;
@@ -66,7 +67,7 @@ final class HoldPane {
         var buttons = new FlowPane(10, 8);
         for (var choice : hold.choices()) {
             var button =
-                    RollingNodes.button(
+                    Widgets.button(
                             "rolling-" + RunWords.word(choice),
                             messages.text(RunWords.choice(hold, choice)),
                             () -> decisions.choose(hold, choice));
@@ -89,7 +90,7 @@ final class HoldPane {
     private Node command(ManualStep step) {
         return new VBox(
                 4,
-                RollingNodes.paragraph(messages.text(step.title()), "field-title"),
+                Widgets.paragraph(messages.text(step.title()), "field-title"),
                 CopyBox.of(messages, step.command()));
     }
 }

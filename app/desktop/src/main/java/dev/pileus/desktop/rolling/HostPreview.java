@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
@@ -128,7 +129,7 @@ final class HostPreview {
     }
 
     private void draw(HostScript script, VBox place) {
-        place.getChildren().setAll(RollingNodes.paragraph(messages.text(script.way()), "mono"));
+        place.getChildren().setAll(Widgets.paragraph(messages.text(script.way()), "mono"));
         for (var line : script.lines()) {
             var title =
                     line.step() == Step.BACKUP
@@ -136,8 +137,8 @@ final class HostPreview {
                             : RunWords.step(line.step());
             place.getChildren()
                     .addAll(
-                            RollingNodes.label(messages.text(title), "script-step"),
-                            RollingNodes.paragraph(line.command(), "mono"));
+                            Widgets.label(messages.text(title), "script-step"),
+                            Widgets.paragraph(line.command(), "mono"));
         }
     }
 }

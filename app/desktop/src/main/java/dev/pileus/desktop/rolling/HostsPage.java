@@ -1,6 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.HostAccess;
@@ -51,10 +52,10 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
 
     private Node commands(Job job, ClusterImage image) {
         var head =
-                RollingNodes.row(
+                Widgets.row(
                         0,
-                        RollingNodes.label(messages.text("rolling.commands"), "field-title"),
-                        RollingNodes.gap());
+                        Widgets.label(messages.text("rolling.commands"), "field-title"),
+                        Widgets.gap());
         for (var preset : HostCommands.presets(image.server().product())) {
             head.getChildren()
                     .add(
@@ -80,7 +81,7 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
         }
         add(grid, "directory", Phrase.of("rolling.directory"), inputs.stateDirectory);
         var note = messages.text("rolling.commands.note", "{member}", "{address}");
-        return new VBox(6, head, grid, RollingNodes.paragraph(note, "field-note"));
+        return new VBox(6, head, grid, Widgets.paragraph(note, "field-note"));
     }
 
     private TextField add(GridPane grid, String id, Phrase title, StringProperty value) {

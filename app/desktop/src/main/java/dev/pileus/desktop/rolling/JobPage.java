@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.api.MemberRole;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -110,7 +111,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
                 Optional.ofNullable(list.getFocusModel().getFocusedItem()).ifPresent(this::toggle);
             }
         });
-        var count = RollingNodes.label("", "field-title");
+        var count = Widgets.label("", "field-title");
         var all =
                 RollingNodes.link(
                         "rolling-all",
@@ -132,7 +133,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
                 };
         lifetime.follow(inputs.ticked, _ -> update.run());
         lifetime.follow(inputs.kind, _ -> update.run());
-        var everyone = RollingNodes.paragraph(messages.text("rolling.needsAll"), "field-note");
+        var everyone = Widgets.paragraph(messages.text("rolling.needsAll"), "field-note");
         var pace =
                 form().tick("rolling-by-domain", Phrase.of("rolling.byDomain"), inputs.byDomain)
                         .note(Phrase.of("rolling.byDomain.note"))
@@ -140,7 +141,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         return RollingNodes.styled(
                 new VBox(
                         10,
-                        RollingNodes.row(0, count, RollingNodes.gap(), all, none),
+                        Widgets.row(0, count, Widgets.gap(), all, none),
                         list,
                         silence(),
                         when(Job::updates, everyone),
@@ -183,8 +184,8 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
 
     private final class Line extends ListCell<MemberImage> {
         private final CheckBox box = new CheckBox();
-        private final Label facts = RollingNodes.label("", "faint");
-        private final HBox line = RollingNodes.row(8, box, RollingNodes.gap(), facts);
+        private final Label facts = Widgets.label("", "faint");
+        private final HBox line = Widgets.row(8, box, Widgets.gap(), facts);
 
         Line() {
             setPrefWidth(0);

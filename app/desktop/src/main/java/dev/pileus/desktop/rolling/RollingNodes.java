@@ -1,6 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -40,40 +41,16 @@ final class RollingNodes {
         return node;
     }
 
-    static Label label(String text, String styleClass) {
-        var label = new Label(text);
-        label.getStyleClass().add(styleClass);
-        return label;
-    }
-
-    /// Creates a label that wraps and is never cut off.
-    static Label paragraph(String text, String styleClass) {
-        var label = label(text, styleClass);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.setMaxWidth(Double.MAX_VALUE);
-        return label;
-    }
-
     /// Creates a small heading, in capitals if it is English.
     static Label heading(Messages messages, Phrase text) {
         var words = messages.text(text);
-        return label(
+        return Widgets.label(
                 messages.language() == Language.ENGLISH ? words.toUpperCase(Locale.ROOT) : words,
                 "caption");
     }
 
-    /// Creates a button with mnemonic parsing off, so that an underscore in its title is displayed.
-    static Button button(String id, String text, Runnable action) {
-        var button = new Button(text);
-        button.setId(id);
-        button.setMnemonicParsing(false);
-        button.setOnAction(_ -> action.run());
-        return button;
-    }
-
     static Button link(String id, String text, Runnable action) {
-        var button = button(id, text, action);
+        var button = Widgets.button(id, text, action);
         button.getStyleClass().add("link");
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.setPrefHeight(LINK_HEIGHT);
@@ -106,18 +83,6 @@ final class RollingNodes {
         box.valueProperty().bindBidirectional(chosen);
         lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
         return box;
-    }
-
-    static HBox row(double spacing, Node... nodes) {
-        var row = new HBox(spacing, nodes);
-        row.setAlignment(Pos.CENTER_LEFT);
-        return row;
-    }
-
-    static Region gap() {
-        var gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
     }
 
     /// Wraps a node as a table column. Rows whose columns have the same widths line up at any total

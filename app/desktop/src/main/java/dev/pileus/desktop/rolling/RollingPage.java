@@ -3,6 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.StepsBar;
 import dev.pileus.model.rolling.RunState;
@@ -40,7 +41,7 @@ final class RollingPage {
     private final RunDecisions decisions;
     private final Messages messages;
     private final StackPane root = new StackPane();
-    private final Label title = RollingNodes.label("", "dialog-title");
+    private final Label title = Widgets.label("", "dialog-title");
     private final ToggleButton runTab;
     private final ToggleButton versionTab;
     private final HBox tabs;
@@ -63,10 +64,10 @@ final class RollingPage {
         runPane = new RunPane(decisions, messages, lifetime);
         versions = new VersionPane(context, session, messages);
         buttons = new RunButtons(decisions, messages);
-        introduction = RollingNodes.paragraph(messages.text("rolling.introduction"), "quiet-text");
+        introduction = Widgets.paragraph(messages.text("rolling.introduction"), "quiet-text");
         runTab = tab("run", "left-pill", false);
         versionTab = tab("versions", "right-pill", true);
-        tabs = RollingNodes.row(0, runTab, versionTab);
+        tabs = Widgets.row(0, runTab, versionTab);
         tabs.getStyleClass().add("segments");
         tabs.setMinWidth(Region.USE_PREF_SIZE);
         arrange();
@@ -123,7 +124,7 @@ final class RollingPage {
                 .bind(runPane.node().visibleProperty().or(versions.visibleProperty()).not());
         var card =
                 new VBox(
-                        RollingNodes.row(8, title, RollingNodes.gap(), tabs, guide),
+                        Widgets.row(8, title, Widgets.gap(), tabs, guide),
                         steps,
                         introduction,
                         remarks,
@@ -216,7 +217,7 @@ final class RollingPage {
                     all.stream().distinct().forEach(one -> nodes.add(RemarkBox.of(one, messages)));
                     marker.ifPresent(other ->
                             nodes.add(
-                                    RollingNodes.button(
+                                    Widgets.button(
                                             "rolling-release",
                                             messages.text("rolling.release"),
                                             () -> decisions.release(other))));

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;
@@ -30,7 +31,7 @@ final class RunButtons {
         this.session = decisions.session();
         this.messages = messages;
         stop =
-                RollingNodes.button(
+                Widgets.button(
                         "rolling-stop",
                         messages.text("rolling.stop"),
                         () -> session.run.get().ifPresent(decisions::stop));
@@ -42,20 +43,20 @@ final class RunButtons {
             boolean wanted = ask.isSelected();
             session.request(runner -> runner.askBeforeEach(wanted));
         });
-        pause = RollingNodes.button("rolling-pause", "", this::togglePause);
+        pause = Widgets.button("rolling-pause", "", this::togglePause);
         resume =
-                RollingNodes.button(
+                Widgets.button(
                         "rolling-attach",
                         messages.text("rolling.choice.resume"),
                         decisions::resume);
         start =
-                RollingNodes.button(
+                Widgets.button(
                         "rolling-new",
                         messages.text("rolling.start"),
                         () -> decisions.start(List.of()));
         resume.getStyleClass().add("accent");
         start.getStyleClass().add("accent");
-        row = RollingNodes.row(18, stop, ask, RollingNodes.gap(), pause, resume, start);
+        row = Widgets.row(18, stop, ask, Widgets.gap(), pause, resume, start);
         row.getStyleClass().add("run-buttons");
     }
 

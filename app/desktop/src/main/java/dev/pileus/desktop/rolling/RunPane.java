@@ -4,6 +4,7 @@ import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RunState;
@@ -33,8 +34,8 @@ final class RunPane {
     private final HoldPane hold;
     private final RunTable table;
     private final Slot gates = new Slot(10);
-    private final Label waited = RollingNodes.label("", "faint");
-    private final Label outputTitle = RollingNodes.label("", "caption");
+    private final Label waited = Widgets.label("", "faint");
+    private final Label outputTitle = Widgets.label("", "caption");
     private final TextArea outputText = new TextArea();
     private final VBox output;
     private final Slot notes = new Slot(4);
@@ -82,7 +83,7 @@ final class RunPane {
                 () ->
                         texts.stream()
                                 .map(messages::text)
-                                .map(text -> RollingNodes.paragraph(text, "faint"))
+                                .map(text -> Widgets.paragraph(text, "faint"))
                                 .toList());
         tick();
     }

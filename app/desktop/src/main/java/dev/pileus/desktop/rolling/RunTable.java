@@ -1,6 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -48,7 +49,7 @@ final class RunTable extends VBox {
     private static final int MOST_ROWS = 12;
 
     private final Messages messages;
-    private final HBox head = RollingNodes.row(0);
+    private final HBox head = Widgets.row(0);
     private final ListView<String> list = new ListView<>();
     private final ObservableValue<Boolean> laidOut =
             list.heightProperty().map(height -> height.doubleValue() > 0);
@@ -160,12 +161,12 @@ final class RunTable extends VBox {
     }
 
     private final class Row extends ListCell<String> {
-        private final Label name = RollingNodes.label("", "member-name");
-        private final Label role = RollingNodes.label("", "faint");
-        private final Label version = RollingNodes.label("", "version");
-        private final Label time = RollingNodes.label("", "faint");
+        private final Label name = Widgets.label("", "member-name");
+        private final Label role = Widgets.label("", "faint");
+        private final Label version = Widgets.label("", "version");
+        private final Label time = Widgets.label("", "faint");
         private final List<StepMark> marks = new ArrayList<>();
-        private final HBox line = RollingNodes.row(0);
+        private final HBox line = Widgets.row(0);
 
         Row() {
             // Makes the row take the list's width instead of widening the list.

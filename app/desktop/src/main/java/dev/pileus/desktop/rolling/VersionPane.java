@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.VersionBoard;
@@ -35,7 +36,7 @@ final class VersionPane extends VBox {
     private final RollingSession session;
     private final Messages messages;
     private final RollingNodes.Slot banner = new RollingNodes.Slot(8);
-    private final Label age = RollingNodes.label("", "faint");
+    private final Label age = Widgets.label("", "faint");
     private final Button again;
     private final HBox head;
     private final ListView<VersionBoard.Row> list = new ListView<>();
@@ -50,7 +51,7 @@ final class VersionPane extends VBox {
                 RollingNodes.link(
                         "rolling-ask-versions", messages.text("rolling.versions.ask"), this::ask);
         head =
-                RollingNodes.row(
+                Widgets.row(
                         0,
                         heading(NAME, "rolling.column.member"),
                         heading(VERSION, "rolling.column.version"),
@@ -65,7 +66,7 @@ final class VersionPane extends VBox {
         list.setCellFactory(_ -> new Line());
         VBox.setVgrow(list, Priority.ALWAYS);
         var title = RollingNodes.heading(messages, Phrase.of("rolling.tab.versions"));
-        var top = RollingNodes.row(4, title, RollingNodes.gap(), age, again);
+        var top = Widgets.row(4, title, Widgets.gap(), age, again);
         top.setMinHeight(USE_PREF_SIZE);
         getChildren().addAll(top, banner, head, list);
         show(VersionBoard.EMPTY, List.of());
@@ -136,11 +137,11 @@ final class VersionPane extends VBox {
     }
 
     private final class Line extends ListCell<VersionBoard.Row> {
-        private final Label name = RollingNodes.label("", "member-name");
-        private final Label version = RollingNodes.label("", "version");
-        private final Label standing = RollingNodes.label("", "standing");
+        private final Label name = Widgets.label("", "member-name");
+        private final Label version = Widgets.label("", "version");
+        private final Label standing = Widgets.label("", "standing");
         private final HBox line =
-                RollingNodes.row(
+                Widgets.row(
                         0,
                         RollingNodes.column(NAME, Pos.CENTER_LEFT, name),
                         RollingNodes.column(VERSION, Pos.CENTER_LEFT, version),
