@@ -12,8 +12,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Marks the members that a recovery has left out, so that no console advises starting
-/// them.
+/// Marks the members that a recovery has left out, so that no console advises starting them.
 final class LeftOutMarks {
     private static final Logger LOG = LoggerFactory.getLogger(LeftOutMarks.class);
 

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Collects the instances that a run restarts, on their way to another member and on their
-/// way back.
+/// Collects the instances that a run restarts, on their way to another member and on their way
+/// back.
 final class RunRestarts {
     private static final int NAMED = 20;
 

@@ -13,8 +13,7 @@ import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Refuses the requests that conflict with a rolling maintenance or with a repair of the
-/// database.
+/// Refuses the requests that conflict with a rolling maintenance or with a repair of the database.
 public final class OwnWorkGuard {
     private OwnWorkGuard() {}
 

@@ -6,8 +6,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 
-/// Tells the members that are kept out of the database from the spares, which may be
-/// promoted.
+/// Tells the members that are kept out of the database from the spares, which may be promoted.
 public final class DatabaseClients {
     private DatabaseClients() {}
 

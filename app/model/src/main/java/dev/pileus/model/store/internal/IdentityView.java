@@ -9,8 +9,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How much of the cluster an LXD identity sees. LXD shows its settings to one with
-/// `can_edit`, but silently leaves out of its lists what that identity may not view.
+/// How much of the cluster an LXD identity sees. LXD shows its settings to one with `can_edit`, but
+/// silently leaves out of its lists what that identity may not view.
 public record IdentityView(Extent extent) {
     public enum Extent {
         /// Access does not come from authorization groups, so the trust store decides.
