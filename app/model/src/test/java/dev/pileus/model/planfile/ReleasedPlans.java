@@ -1,0 +1,142 @@
+package dev.pileus.model.planfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.ClusterGroup;
+import dev.pileus.api.Image;
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.api.Network;
+import dev.pileus.api.Operation;
+import dev.pileus.api.Profile;
+import dev.pileus.api.Project;
+import dev.pileus.api.Server;
+import dev.pileus.api.StoragePool;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.api.Warning;
+import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.trust.ClientCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.SoftAssertions;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The cluster for which a release saved its plan files, and the program that saves them.
+final class ReleasedPlans {
+    static final Path INPUTS = Path.of("src/test/resources/released");
+    private static final JsonNode CLUSTER = Json.mapper().readTree(INPUTS.resolve("cluster.json"));
+
+    private ReleasedPlans() {}
+
+    /// Saves a plan of each sample request below the given folder.
+    static void main(String[] arguments) throws IOException {
+        var folder = Files.createDirectories(Path.of(arguments[0], "plans"));
+        var requests = YamlReader.read(Files.readString(INPUTS.resolve("requests.yaml")));
+        SoftAssertions.assertSoftly(each ->
+                requests.entries()
+                        .forEach((name, request) ->
+                                each.assertThatCode(
+                                                () -> save(request, folder.resolve(name + ".yaml")))
+                                        .as(name)
+                                        .doesNotThrowAnyException()));
+    }
+
+    private static void save(YamlNode sample, Path file) throws IOException, PlanFileException {
+        var request = (ChangeRequest) RequestMapping.read(sample, ChangeRequest.class);
+        var image = image(request);
+        assertThat(request.plan(image, context()).obstacles()).isEmpty();
+        var cluster = PlannedCluster.of("prod", "https://m1:8443", image);
+        PlanFormat.save(PlanFile.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
+    }
+
+    static PlanningContext context() throws IOException {
+        var empty = Path.of("target/no-connections");
+        var own =
+                new OwnIdentity(
+                        empty,
+                        new ClientCertificates(SamplePlans.CLOCK, new SecureRandom()),
+                        "test");
+        var connector =
+                new Connector(
+                        ConnectionBook.in(empty),
+                        () -> new FoundRemotes(List.of(), List.of()),
+                        own,
+                        SamplePlans.CLOCK);
+        var lab =
+                new SavedConnection(
+                        "lab",
+                        List.of(Endpoint.parse("https://lab:8443")),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        return PlanningContext.of("")
+                .withImageSources(List.of(lab), connector)
+                .withVolumes(
+                        Map.of("default", all("volumes", StorageVolume.class), "spare", List.of()));
+    }
+
+    static ClusterImage image(ChangeRequest request) {
+        if (request instanceof ClusterRequest.Form) {
+            return SamplePlans.image(Scene.of(Software.INCUS_NEWEST).standalone());
+        }
+        var base =
+                SamplePlans.image(
+                        Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
+                                .administered()
+                                .extension("cluster_healing")
+                                .config("core.https_address", "m1:8443")
+                                .status("Evacuated", "m4")
+                                .groups("m3", "default", "gpu")
+                                .certificate("client", "laptop")
+                                .certificate("client", "desk"));
+        ObjectNode server = Json.mapper().valueToTree(base.server());
+        server.withObjectProperty("environment").putArray("addresses").add("m1:8443");
+        return new ClusterImage(
+                base.takenAt(),
+                base.link(),
+                Json.mapper().treeToValue(server, Server.class),
+                base.cluster(),
+                base.members(),
+                all("groups", ClusterGroup.class),
+                all("instances", Instance.class),
+                all("operations", Operation.class),
+                all("warnings", Warning.class),
+                base.certificates(),
+                base.unread(),
+                new ClusterDefinitions(
+                        all("pools", StoragePool.class),
+                        all("networks", Network.class),
+                        all("images", Image.class),
+                        Map.of("abcdef012345", List.of("m1", "m2")),
+                        all("profiles", Profile.class),
+                        all("projects", Project.class)));
+    }
+
+    private static <T> List<T> all(String key, Class<T> type) {
+        return CLUSTER.required(key)
+                .valueStream()
+                .map(one -> Json.mapper().treeToValue(one, type))
+                .toList();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.pileus.model.planfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Opens the plan files that a release saved with [ReleasedPlans].
+class ReleasedPlansTest {
+    static List<Path> files() throws IOException {
+        try (var files = Files.list(ReleasedPlans.INPUTS.resolve("fde26e25/plans"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    /// A consequence that differs from the saved ones is an obstacle.
+    @ParameterizedTest
+    @MethodSource("files")
+    void appliesToAnUnchangedCluster(Path path, @TempDir Path folder)
+            throws IOException, PlanFileException {
+        var file = PlanFormat.load(path);
+
+        var plan =
+                new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
+                        .plan(
+                                ReleasedPlans.image(file.request()),
+                                ReleasedPlans.context(),
+                                SamplePlans.ENGLISH);
+
+        assertThat(plan.obstacles())
+                .map(one -> SamplePlans.ENGLISH.text(one.sentences()))
+                .as(file.title())
+                .isEmpty();
+        assertThat(plan.isEmpty()).isFalse();
+        assertThat(plan.sheet(SamplePlans.ENGLISH).approval().possible()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void keepsEveryValue(Path path) throws PlanFileException {
+        assertThat(path)
+                .content(StandardCharsets.UTF_8)
+                .isEqualTo(PlanFormat.text(PlanFormat.load(path)));
+    }
+
+    @Test
+    void coversEveryReleasedRequest() throws IOException {
+        var saved = new HashSet<String>();
+        for (var path : files()) {
+            saved.addAll(
+                    YamlReader.read(Files.readString(path))
+                            .get("plan")
+                            .get("request")
+                            .entries()
+                            .keySet());
+        }
+
+        assertThat(Files.readAllLines(Path.of("src/test/resources/planfile/names.txt")))
+                .map(line -> line.split(" ", 2)[0])
+                .filteredOn(name -> !name.startsWith("entity."))
+                .isSubsetOf(saved);
+    }
+}

@@ -1,0 +1,29 @@
+# Run this plan with: pileus apply FILE
+# An edited file is refused.
+pileus_plan: 1
+plan:
+  title: Stop web
+  saved_at: '2026-11-20T15:42:10Z'
+  cluster:
+    name: prod
+    address: https://m1:8443
+    certificate: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
+    members:
+    - m1 https://m1:8443
+    - m2 https://m2:8443
+    - m3 https://m3:8443
+    - m4 https://m4:8443
+  request:
+    instance.change-power:
+      power: stop
+      instances:
+      - project: default
+        name: web
+      force: false
+      last_start: '1970-01-01T00:00:00Z'
+  consequences:
+  - fact: 'step: web · instances.stop.run[web, 1]'
+    text: web · Stop
+  - fact: 'instance: planfile.fact.created[web, 2026-01-01T00:00:00Z]'
+    text: web is the instance that was created on 2026-01-01 00:00.
+checksum: sha256-9960e81d9cde6d8ccd409b31687c61b6bd197370b2d61c5e93b42158c2fe3c15
