@@ -80,17 +80,20 @@ class SettingsRequestTest {
 
     @ParameterizedTest
     @CsvSource({
-        "m2, core.https_address",
-        "'', authorization.scriptlet",
-        "'', oidc.issuer",
-        "'', openfga.api.url",
-        "'', acme.domain"
+        "m2, core.https_address, This can cut the console and all other clients off.",
+        "'', authorization.scriptlet, This changes who may do what.",
+        "'', oidc.issuer, This changes who can log in.",
+        "'', openfga.api.url, This changes who may do what.",
+        "'', acme.domain, The server may replace its certificate."
     })
-    void asksBeforeALockOut(String member, String key) {
+    void asksBeforeALockOut(String member, String key, String caution) {
         var plan = plan(member, key, "host");
 
-        assertThat(plan.cautions()).hasSize(1);
-        assertThat(plan.acknowledgement()).isPresent();
+        assertThat(plan.cautions())
+                .map(one -> ENGLISH.text(one.headline()))
+                .containsExactly(caution);
+        assertThat(plan.acknowledgement().map(ENGLISH::text))
+                .contains("I can reach a member through its unix socket if this locks me out.");
         PlanCase.assertTranslated(plan);
     }
 
