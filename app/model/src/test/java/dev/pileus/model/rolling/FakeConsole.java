@@ -87,6 +87,12 @@ final class FakeConsole {
         }
     }
 
+    /// Continues with the run in another console's file.
+    void open(String saved) {
+        file = saved;
+        reopen();
+    }
+
     void reopen() {
         context = newContext();
         machine = new RunMachine(context);

@@ -1,0 +1,45 @@
+package dev.pileus.model.rolling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.RollingRequest.Job;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Resumes the runs that a release saved with [ReleasedRuns].
+class ReleasedRunsTest {
+    private static final Path FOLDER = Path.of("src/test/resources/released/fde26e25/runs");
+
+    @ParameterizedTest
+    @CsvSource({
+        "REBOOT, EVACUATE m3; REBOOT m3; RESTORE m3; EVACUATE m1; REBOOT m1; RESTORE m1",
+        "UPDATE_AND_REBOOT, EVACUATE m3; REBOOT m3; RESTORE m3; EVACUATE m1; REBOOT m1; RESTORE m1",
+        "COMMAND, EVACUATE m3; COMMAND m3; RESTORE m3; EVACUATE m1; COMMAND m1; RESTORE m1",
+        "COMMAND_IN_PLACE, COMMAND m3; COMMAND m1"
+    })
+    void takesExactlyTheRemainingSteps(Job job, String remaining) throws IOException {
+        var cluster = new FakeCluster(3);
+        var console = ReleasedRuns.pausedMidway(cluster, job);
+        console.open(Files.readString(FOLDER.resolve(ReleasedRuns.fileName(job))));
+        cluster.marker =
+                Optional.of(new RunMarker(console.run().id(), "me@here", Optional.empty()));
+        cluster.actions.clear();
+
+        console.idle();
+        assertThat(cluster.actions).isEmpty();
+        assertThat(console.reason()).contains("m3").doesNotContain("rollingrun.", "{");
+        console.answer(Choice.APPROVE);
+        console.answer(Choice.APPROVE);
+        var run = console.finish();
+
+        assertThat(String.join("; ", cluster.actions)).isEqualTo(remaining);
+        assertThat(run.status()).isEqualTo(RunState.Status.FINISHED);
+        assertThat(run.leftBehind()).isEmpty();
+        assertThat(cluster.marker).isEmpty();
+    }
+}
