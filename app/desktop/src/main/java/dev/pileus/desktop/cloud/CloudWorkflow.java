@@ -229,7 +229,8 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
     /// @param showPage switches to the progress page, or refreshes its buttons
     private void build(Runnable showPage) {
         var review = review();
-        boolean consent = confirmed.get();
+        boolean erases = confirmed.get();
+        var consent = consent();
         progress.set(BuildProgress.of(review.plan()));
         running.set(true);
         showPage.run();
@@ -237,7 +238,12 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
         session.expire();
         look(
                 "build a cluster",
-                () -> target.build(review, consent, now -> FxThread.run(() -> progress.set(now))),
+                () ->
+                        target.build(
+                                review,
+                                erases,
+                                consent,
+                                now -> FxThread.run(() -> progress.set(now))),
                 this::ended,
                 failure -> failed(explain(Page.BUILD, failure)));
     }

@@ -13,6 +13,7 @@ public final class ErrorTexts {
     public static Phrase of(Throwable failure) {
         return switch (failure) {
             case StepPlan.FailedException known -> known.words();
+            case PlanRunner.UnauthorizedException refused -> refused.reason();
             case ClientException failed -> new Phrase.Failed(reason(failed), request(failed));
             default -> Phrase.verbatim(message(failure));
         };

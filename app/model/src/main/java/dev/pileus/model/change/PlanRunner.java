@@ -8,9 +8,12 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -58,7 +61,7 @@ public final class PlanRunner {
     public List<Remark> refusals(PlannedChange plan, Consent consent) {
         var now = mark.get();
         if (now.readOnly()) {
-            return refusal(Phrase.of("plan.readOnly"));
+            return refusals(now, consent);
         }
         var obstacles = plan.obstacles();
         if (!obstacles.isEmpty()) {
@@ -84,6 +87,18 @@ public final class PlanRunner {
         if (statement.isPresent() && !statement.equals(consent.acknowledgement())) {
             return refusal(Phrase.of("plan.refused.unacknowledged", statement.get()));
         }
+        return refusals(now, consent);
+    }
+
+    /// Returns why [#authorize] would refuse; empty if it would not. Does not block.
+    public List<Remark> refusals(Consent consent) {
+        return refusals(mark.get(), consent);
+    }
+
+    private static List<Remark> refusals(ConnectionMark now, Consent consent) {
+        if (now.readOnly()) {
+            return refusal(Phrase.of("plan.readOnly"));
+        }
         return now.isProduction() && !consent.production()
                 ? refusal(Phrase.of("plan.refused.production"))
                 : List.of();
@@ -91,6 +106,33 @@ public final class PlanRunner {
 
     private static List<Remark> refusal(Phrase why) {
         return List.of(new Remark(Tone.DANGER, why));
+    }
+
+    /// Checks the read-only and production marks for work that has a review of its own instead of a
+    /// [PlannedChange]. Grants no [Permit], with which a plan could skip its other checks.
+    ///
+    /// @throws UnauthorizedException if a mark forbids the work
+    public void authorize(Consent consent) {
+        var refusals = refusals(consent);
+        if (!refusals.isEmpty()) {
+            throw new UnauthorizedException(refusals.getFirst().headline());
+        }
+    }
+
+    /// Thrown when the connection's marks forbid a change. Nothing has changed then.
+    public static final class UnauthorizedException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Phrase reason;
+
+        private UnauthorizedException(Phrase reason) {
+            super(reason.in(new Messages(Language.ENGLISH, Clock.systemUTC())));
+            this.reason = reason;
+        }
+
+        public Phrase reason() {
+            return reason;
+        }
     }
 
     /// Runs a plan and blocks until it has ended. A refused plan sends no request; its outcome

@@ -8,6 +8,8 @@ import dev.pileus.cloud.plan.BuildStep;
 import dev.pileus.cloud.plan.CloudBuild;
 import dev.pileus.cloud.plan.CloudPlan;
 import dev.pileus.cloud.plan.ExistingCluster;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.IdentityChoice;
@@ -63,12 +65,29 @@ public abstract sealed class CloudTarget {
     ///
     /// @param confirmed whether the user has agreed to erase the disks that the review lists
     /// @param listener is called on any thread, one call at a time
+    /// @param consent must confirm the production mark of an existing cluster
+    /// @throws PlanRunner.UnauthorizedException before any step, if a mark forbids the build
     public final CloudBuild.Outcome build(
-            CloudReview review, boolean confirmed, Consumer<BuildProgress> listener)
+            CloudReview review,
+            boolean confirmed,
+            Consent consent,
+            Consumer<BuildProgress> listener)
             throws IOException {
+        authorize(consent);
         var plan = review.plan();
         var erasures = confirmed ? Set.copyOf(plan.erasures()) : Set.<CloudPlan.Erasure>of();
         return new CloudBuild(plan).run(erasures, client(), new Tracker(plan, listener));
+    }
+
+    /// Runs the reviewed build plan, taking the call as the confirmation of a production mark.
+    ///
+    /// @deprecated use [#build(CloudReview, boolean, Consent, Consumer)], which checks that mark
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Callers should ask the user instead.
+    public final CloudBuild.Outcome build(
+            CloudReview review, boolean confirmed, Consumer<BuildProgress> listener)
+            throws IOException {
+        return build(review, confirmed, Consent.NONE.onProduction(), listener);
     }
 
     /// Saves the connection to a new cluster, with its certificate pinned. May be repeated.
@@ -90,6 +109,8 @@ public abstract sealed class CloudTarget {
                         .toList());
     }
 
+    abstract void authorize(Consent consent);
+
     abstract Optional<ExistingCluster> existing();
 
     /// Returns the client certificate to add to a new cluster's trust store; empty for an existing
@@ -107,6 +128,11 @@ public abstract sealed class CloudTarget {
             this.own = own;
             this.self = self;
             this.book = book;
+        }
+
+        @Override
+        void authorize(Consent consent) {
+            // A new cluster has no connection yet, and so no marks.
         }
 
         @Override
@@ -172,14 +198,13 @@ public abstract sealed class CloudTarget {
                             new ApiDaemon(connection.api()), connection.cephServices()));
         }
 
-        /// Returns empty, since an existing cluster needs no new client certificate. Throws if the
-        /// connection is read-only: the build also changes the new servers and Ceph directly, where
-        /// that flag is not enforced.
+        @Override
+        void authorize(Consent consent) {
+            PlanRunner.of(connection).authorize(consent);
+        }
+
         @Override
         Optional<CloudBuild.Client> client() {
-            if (connection.mark().readOnly()) {
-                throw new IllegalStateException("The connection is read-only");
-            }
             return Optional.empty();
         }
 

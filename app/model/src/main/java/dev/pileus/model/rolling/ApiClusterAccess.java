@@ -15,7 +15,6 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
@@ -31,13 +30,10 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.internal.Observations;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,8 +216,9 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     private void change(boolean production, Consumer<ServerApi> request) {
+        authorize(production);
         try {
-            execute(production, server -> request.accept(server.within(MARKER)));
+            request.accept(api.within(MARKER));
         } catch (ClientException failed) {
             throw refused(failed);
         }
@@ -229,37 +226,34 @@ final class ApiClusterAccess implements ClusterAccess {
 
     @Override
     public List<Remark> refusals(boolean production) {
-        var nothing = new Work(_ -> {});
-        return runner.refusals(nothing, consent(nothing, production));
+        return runner.refusals(consent(Consent.NONE, production));
     }
 
     @Override
     public <T> T guarded(boolean production, Supplier<T> work) {
-        var result = new ArrayList<T>();
-        execute(production, _ -> result.add(work.get()));
-        return result.getFirst();
+        authorize(production);
+        return work.get();
     }
 
-    private void execute(boolean production, Consumer<ServerApi> action) {
-        var work = new Work(action);
-        var outcome = runner.run(work, consent(work, production), new Unshown());
-        if (!outcome.isDone()) {
-            throw new RollingRunner.RefusedException(outcome.remarks());
+    private void authorize(boolean production) {
+        try {
+            runner.authorize(consent(Consent.NONE, production));
+        } catch (PlanRunner.UnauthorizedException refused) {
+            throw new RollingRunner.RefusedException(refused.reason());
         }
     }
 
     @Override
     public Future<Outcome> start(MaintenancePlan plan, boolean production) {
-        var task =
-                new FutureTask<>(() -> runner.run(plan, consent(plan, production), new Unshown()));
+        // The run has already compared the plan's cautions with the accepted ones.
+        var consent = consent(Consent.to(plan), production);
+        var task = new FutureTask<>(() -> runner.run(plan, consent, new Unshown()));
         Thread.ofVirtual().name("rolling-" + plan.plan().member()).start(task);
         return task;
     }
 
-    /// Consents to a plan without asking, since the rolling maintenance has already compared its
-    /// cautions with those that the administrator has accepted.
-    private static Consent consent(PlannedChange plan, boolean production) {
-        return production ? Consent.to(plan).onProduction() : Consent.to(plan);
+    private static Consent consent(Consent given, boolean production) {
+        return production ? given.onProduction() : given;
     }
 
     @Override
@@ -285,33 +279,6 @@ final class ApiClusterAccess implements ClusterAccess {
 
     private static RollingRunner.RefusedException refused(ClientException failure) {
         return new RollingRunner.RefusedException(ErrorTexts.of(failure));
-    }
-
-    /// Wraps one action of a rolling maintenance as a [PlannedChange], so that it passes the checks
-    /// of [PlanRunner]. Its plan sheet is empty, since the run's own plan was shown.
-    private record Work(Consumer<ServerApi> action) implements PlannedChange {
-        @Override
-        public PlanSheet sheet(Messages messages) {
-            var title = messages.text("rollingrun.title");
-            return new PlanSheet(
-                    title,
-                    "",
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    "",
-                    "",
-                    List.of(),
-                    "",
-                    new PlanSheet.Approval(title, true, false, ""));
-        }
-
-        @Override
-        public Outcome run(PlanRunner.Permit permit, Progress progress) {
-            action.accept(permit.server());
-            var done = new Remark(Tone.OK, PlanSheet.State.DONE.text());
-            return new Outcome(true, List.of(done), Map.of(), Optional.empty());
-        }
     }
 
     private static final class Unshown implements PlannedChange.Progress {

@@ -1,16 +1,24 @@
 package dev.pileus.model.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.Endpoint;
+import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.cloud.CloudException;
+import dev.pileus.model.change.Consent;
 import dev.pileus.model.cloud.BuildProgress.State;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
@@ -33,24 +41,22 @@ class CloudTargetTest {
     private final FakeLan lan = new FakeLan(CLOCK);
     private final List<BuildProgress> progress = new CopyOnWriteArrayList<>();
     private final ConnectionBook book;
+    private final OwnIdentity own;
     private final CloudTarget target;
     private final CloudReview review;
 
     CloudTargetTest(@TempDir Path directory) throws IOException {
         book = ConnectionBook.in(directory);
-        target =
-                CloudTarget.newCluster(
-                        new OwnIdentity(
-                                directory, new ClientCertificates(CLOCK, new SecureRandom()), "me"),
-                        "me",
-                        book);
+        own = new OwnIdentity(directory, new ClientCertificates(CLOCK, new SecureRandom()), "me");
+        target = CloudTarget.newCluster(own, "me", book);
         List.of("a", "b", "c").forEach(lan::join);
         review = new CloudReview(CloudChoices.proposed(lan.survey(), "id"));
     }
 
     @Test
     void changesNothingWithoutConsent() throws IOException {
-        assertThat(BuildProgress.failure(target.build(review, false, progress::add))).isPresent();
+        assertThat(BuildProgress.failure(target.build(review, false, Consent.NONE, progress::add)))
+                .isPresent();
         assertThat(lan.calls).isEmpty();
     }
 
@@ -64,7 +70,7 @@ class CloudTargetTest {
                         new IdentityChoice.Own(),
                         "");
         ConnectionBook.in(book.directory()).save(other);
-        var outcome = target.build(review, true, progress::add);
+        var outcome = target.build(review, true, Consent.NONE, progress::add);
         assertThat(lan.calls).contains("a trust");
         assertThat(target.finish(outcome).connection()).contains("a-2");
         assertThat(target.finish(outcome).connection()).contains("a-2");
@@ -85,7 +91,8 @@ class CloudTargetTest {
             }
         });
         var failure =
-                BuildProgress.failure(target.build(review, true, progress::add)).orElseThrow();
+                BuildProgress.failure(target.build(review, true, Consent.NONE, progress::add))
+                        .orElseThrow();
         assertThat(ENGLISH.text(failure.headline())).contains("b: ", "/dev/sdc");
         assertThat(progress.getLast().rows())
                 .filteredOn(row -> row.phases().contains(State.FAILED))
@@ -97,11 +104,59 @@ class CloudTargetTest {
         lan.beforeCall(_ -> {});
         var again = new CloudReview(review.choices().afterFailure(lan.survey()));
         assertThat(again.erasesNoMoreThan(review)).isTrue();
-        assertThat(target.build(again, true, progress::add).isDone()).isTrue();
+        assertThat(target.build(again, true, Consent.NONE, progress::add).isDone()).isTrue();
         assertThat(lan.calls)
                 .filteredOn(call -> call.contains("claimDisk"))
                 .hasSize(6)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void erasesDisksForAProductionClusterOnlyOnceThatIsConfirmed() throws IOException {
+        try (var connection = production(false)) {
+            var marked = CloudTarget.openCluster(connection);
+
+            assertThatThrownBy(() -> marked.build(review, true, Consent.NONE, progress::add))
+                    .extracting(NoticeTexts::of)
+                    .isEqualTo(Phrase.of("plan.refused.production"));
+            assertThat(lan.calls).isEmpty();
+
+            assertThat(
+                            marked.build(review, true, Consent.NONE.onProduction(), progress::add)
+                                    .isDone())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theReleasedBuildRefusesOnlyAReadOnlyConnection() throws IOException {
+        try (var readOnly = production(true);
+                var writable = production(false)) {
+            assertThatThrownBy(() ->
+                            CloudTarget.openCluster(readOnly).build(review, true, progress::add))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("read-only");
+            assertThat(lan.calls).isEmpty();
+
+            assertThat(
+                            CloudTarget.openCluster(writable)
+                                    .build(review, true, progress::add)
+                                    .isDone())
+                    .isTrue();
+        }
+    }
+
+    private ClusterConnection production(boolean readOnly) {
+        var socket = new Endpoint.Unix(book.directory().resolve("unix.socket"));
+        var saved =
+                new SavedConnection(
+                        "live", List.of(socket), Optional.empty(), new IdentityChoice.Own(), "");
+        var connector =
+                new Connector(book, () -> new FoundRemotes(List.of(), List.of()), own, CLOCK);
+        var connection = ((Opening.Opened) connector.openUnanswered(saved)).cluster();
+        connection.mark(new ConnectionMark(ConnectionMark.Purpose.PRODUCTION, readOnly));
+        return connection;
     }
 
     @Test
