@@ -1,13 +1,14 @@
 package dev.pileus.desktop.instances;
 
-import static dev.pileus.desktop.instances.FileTransfer.within;
+import static dev.pileus.model.instances.internal.FileTransfer.within;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
-import dev.pileus.desktop.instances.FileTransfer.Downloaded;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.instances.internal.FileTransfer;
+import dev.pileus.model.instances.internal.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.File;

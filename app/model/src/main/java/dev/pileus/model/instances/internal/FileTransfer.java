@@ -1,4 +1,4 @@
-package dev.pileus.desktop.instances;
+package dev.pileus.model.instances.internal;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
 
 /// Copies files and folders between this computer and an instance, and deletes them in the
 /// instance. All transfers block.
-final class FileTransfer {
+public final class FileTransfer {
     private final FileCalls files;
     private final BiFunction<String, OptionalLong, LongConsumer> progress;
 
@@ -30,13 +30,13 @@ final class FileTransfer {
     ///
     /// @param progress given a file's name and size, returns the listener for the number of bytes
     ///   transferred so far
-    FileTransfer(FileCalls files, BiFunction<String, OptionalLong, LongConsumer> progress) {
+    public FileTransfer(FileCalls files, BiFunction<String, OptionalLong, LongConsumer> progress) {
         this.files = files;
         this.progress = progress;
     }
 
     /// Joins a folder path in an instance and a file name.
-    static String within(String folder, String name) {
+    public static String within(String folder, String name) {
         return folder.endsWith("/") ? folder + name : folder + "/" + name;
     }
 
@@ -44,7 +44,7 @@ final class FileTransfer {
     ///
     /// @param refused whether nothing was sent
     /// @param remark the reason for the refusal, or the omitted files; empty if everything was sent
-    record Uploaded(boolean refused, Optional<Phrase> remark) {
+    public record Uploaded(boolean refused, Optional<Phrase> remark) {
         static Uploaded refused(Phrase why) {
             return new Uploaded(true, Optional.of(why));
         }
@@ -54,7 +54,7 @@ final class FileTransfer {
     /// folders.
     ///
     /// @param sure whether existing files may be replaced
-    Uploaded upload(List<Path> sources, String folder, boolean sure) throws IOException {
+    public Uploaded upload(List<Path> sources, String folder, boolean sure) throws IOException {
         var replaced = new ArrayList<String>();
         for (var source : sources) {
             var target = within(folder, name(source));
@@ -124,7 +124,7 @@ final class FileTransfer {
 
     /// Creates a folder. Checks first that the name is free, since Incus would report success for
     /// an existing one.
-    void makeFolder(String path) throws FileAlreadyExistsException {
+    public void makeFolder(String path) throws FileAlreadyExistsException {
         if (files.stat(path).isPresent()) {
             throw new FileAlreadyExistsException(path);
         }
@@ -135,8 +135,8 @@ final class FileTransfer {
     ///
     /// @param missing the skipped paths: symbolic links, pipes, devices, and files that the server
     ///   refused
-    record Downloaded(Path target, List<String> missing) {
-        Phrase summary() {
+    public record Downloaded(Path target, List<String> missing) {
+        public Phrase summary() {
             return missing.isEmpty()
                     ? Phrase.of("instances.files.fetched", target.toString())
                     : Phrase.of(
@@ -151,7 +151,7 @@ final class FileTransfer {
     ///
     /// @throws FileAlreadyExistsException if the target is a folder, or exists and the source is a
     ///   folder
-    Downloaded download(String wanted, Path target) throws IOException {
+    public Downloaded download(String wanted, Path target) throws IOException {
         var source = files.follow(wanted);
         var entry = files.stat(source);
         if (entry.filter(found -> files.isSpecial(source, found)).isPresent()) {
@@ -185,7 +185,7 @@ final class FileTransfer {
     ///
     /// @throws FileAlreadyExistsException before anything is downloaded, if one of the names is
     ///   taken
-    Downloaded downloadAll(List<String> wanted, Path folder) throws IOException {
+    public Downloaded downloadAll(List<String> wanted, Path folder) throws IOException {
         var targets = new LinkedHashMap<String, Path>();
         for (var source : wanted) {
             var target = inside(folder, source.substring(source.lastIndexOf('/') + 1));
@@ -206,7 +206,7 @@ final class FileTransfer {
     ///
     /// @param disks the paths at which volumes and host folders are mounted in the instance
     /// @return the reason why nothing was deleted; empty on success
-    Optional<Phrase> delete(List<String> wanted, List<String> disks) {
+    public Optional<Phrase> delete(List<String> wanted, List<String> disks) {
         var mounts = disks.stream().map(files::realPath).toList();
         for (var path : mounts.isEmpty() ? List.<String>of() : wanted) {
             if (files.stat(path).filter(Entry::isFolder).isPresent()) {
@@ -277,7 +277,7 @@ final class FileTransfer {
     /// untrusted.
     ///
     /// @throws IOException if the result is not a direct child of the folder
-    static Path inside(Path folder, String name) throws IOException {
+    public static Path inside(Path folder, String name) throws IOException {
         var place = folder.resolve(name).normalize();
         if (!folder.normalize().equals(place.getParent())) {
             throw new IOException("Not a name of a file: " + name);
