@@ -4,6 +4,7 @@ import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.OperationWork.OperationProgress;
 import dev.pileus.model.operations.RunningOperation;
+import dev.pileus.model.store.internal.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Locale;
@@ -61,9 +62,7 @@ public final class WorkTexts {
     private static boolean isSession(OperationWork work) {
         return switch (work) {
             case OperationWork.OnInstance(var verb, var _) -> verb == OperationWork.Verb.EXECUTING;
-            case OperationWork.Other(var description) ->
-                    description.equals("Showing console")
-                            || description.equals("Executing command");
+            case OperationWork.Other(var description) -> OperationKind.of(description).isSession();
             default -> false;
         };
     }

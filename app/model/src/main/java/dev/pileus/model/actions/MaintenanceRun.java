@@ -13,6 +13,7 @@ import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.PlanStep.Sentence;
+import dev.pileus.model.store.internal.OperationKind;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -159,16 +160,15 @@ public final class MaintenanceRun {
             return !operation.isFinished()
                     && switch (step.sentence()) {
                         case Sentence.Evacuate(var member, var _) ->
-                                is(operation, "Evacuating cluster member", member);
+                                is(operation, OperationKind.EVACUATING_MEMBER, member);
                         case Sentence.Restore(var member, var _) ->
-                                is(operation, "Restoring cluster member", member);
+                                is(operation, OperationKind.RESTORING_MEMBER, member);
                         case Sentence.StopEphemeral _ -> false;
                     };
         }
 
-        private static boolean is(Operation operation, String description, String member) {
-            return operation.description().equals(description)
-                    && operation.location().equals(member);
+        private static boolean is(Operation operation, OperationKind kind, String member) {
+            return OperationKind.of(operation) == kind && operation.location().equals(member);
         }
 
         private Ending follow(Operation begun) {

@@ -10,6 +10,7 @@ import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +31,7 @@ final class LeftEvacuatedCheck implements HealthCheck {
         }
         var operations =
                 run.image().operations().stream()
-                        .filter(one -> one.description().endsWith(" cluster member"))
+                        .filter(one -> OperationKind.of(one).isMaintenance())
                         .collect(Collectors.groupingBy(Operation::location));
         for (var member : members) {
             Doubt.about(member).map(DoubtTexts::of).ifPresent(run::couldNotCheck);

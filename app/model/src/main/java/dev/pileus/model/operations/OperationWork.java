@@ -4,6 +4,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.operations.OperationWork.Verb;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.internal.OperationKind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -102,47 +103,42 @@ public sealed interface OperationWork {
         }
     }
 
-    /// Classifies operations by the descriptions that Incus and LXD give them (contract 5.1).
+    /// Combines an operation's kind with the member or instance that it names.
     final class WorkReader {
-        private static final String EVACUATING = "Evacuating cluster member";
-        private static final String RESTORING = "Restoring cluster member";
-        private static final String HEALING = "Healing cluster";
 
         private static final Pattern PART = Pattern.compile("^(/1\\.0/instances/[^/?]+)/[^?]*");
 
-        private static final Map<String, Verb> VERBS =
+        private static final Map<OperationKind, Verb> VERBS =
                 Map.ofEntries(
-                        Map.entry("Creating instance", Verb.CREATING),
-                        Map.entry("Starting instance", Verb.STARTING),
-                        Map.entry("Stopping instance", Verb.STOPPING),
-                        Map.entry("Restarting instance", Verb.RESTARTING),
-                        Map.entry("Freezing instance", Verb.FREEZING),
-                        Map.entry("Unfreezing instance", Verb.UNFREEZING),
-                        Map.entry("Migrating instance", Verb.MIGRATING),
-                        Map.entry("Live-migrating instance", Verb.MIGRATING),
-                        Map.entry("Renaming instance", Verb.RENAMING),
-                        Map.entry("Updating instance", Verb.UPDATING),
-                        Map.entry("Deleting instance", Verb.DELETING),
-                        Map.entry("Executing command", Verb.EXECUTING),
-                        Map.entry("Backing up instance", Verb.BACKING_UP),
-                        Map.entry("Snapshotting instance", Verb.SNAPSHOTTING),
-                        Map.entry("Restoring snapshot", Verb.RESTORING),
-                        Map.entry("Restoring instance snapshot", Verb.RESTORING));
+                        Map.entry(OperationKind.CREATING, Verb.CREATING),
+                        Map.entry(OperationKind.STARTING, Verb.STARTING),
+                        Map.entry(OperationKind.STOPPING, Verb.STOPPING),
+                        Map.entry(OperationKind.RESTARTING, Verb.RESTARTING),
+                        Map.entry(OperationKind.FREEZING, Verb.FREEZING),
+                        Map.entry(OperationKind.UNFREEZING, Verb.UNFREEZING),
+                        Map.entry(OperationKind.MIGRATING, Verb.MIGRATING),
+                        Map.entry(OperationKind.RENAMING, Verb.RENAMING),
+                        Map.entry(OperationKind.UPDATING, Verb.UPDATING),
+                        Map.entry(OperationKind.DELETING, Verb.DELETING),
+                        Map.entry(OperationKind.EXECUTING, Verb.EXECUTING),
+                        Map.entry(OperationKind.BACKING_UP, Verb.BACKING_UP),
+                        Map.entry(OperationKind.SNAPSHOTTING, Verb.SNAPSHOTTING),
+                        Map.entry(OperationKind.RESTORING_SNAPSHOT, Verb.RESTORING));
 
         private WorkReader() {}
 
         static OperationWork read(Operation operation) {
-            return switch (operation.description()) {
-                case EVACUATING -> new OperationWork.Evacuating(operation.location());
-                case RESTORING -> new OperationWork.Restoring(operation.location());
-                case HEALING -> new OperationWork.Healing();
+            return switch (OperationKind.of(operation)) {
+                case EVACUATING_MEMBER -> new OperationWork.Evacuating(operation.location());
+                case RESTORING_MEMBER -> new OperationWork.Restoring(operation.location());
+                case HEALING_CLUSTER -> new OperationWork.Healing();
                 default -> onInstance(operation);
             };
         }
 
         private static OperationWork onInstance(Operation operation) {
             var description = operation.description();
-            var verb = Optional.ofNullable(VERBS.get(description));
+            var verb = Optional.ofNullable(VERBS.get(OperationKind.of(operation)));
             var instance = instances(operation).findFirst();
             if (verb.isEmpty() || instance.isEmpty()) {
                 return new OperationWork.Other(description);

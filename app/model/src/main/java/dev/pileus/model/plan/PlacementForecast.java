@@ -12,6 +12,7 @@ import dev.pileus.model.plan.Destination.Obstruction;
 import dev.pileus.model.plan.internal.ProcessorArchitectures;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.internal.OperationKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,7 +116,7 @@ final class PlacementForecast {
     /// Returns whether the operation is creating an instance. Servers count it even if the
     /// instance's database record exists already.
     static boolean creates(Operation operation) {
-        return operation.description().equals("Creating instance") && !operation.isFinished();
+        return OperationKind.CREATING.isRunning(operation);
     }
 
     /// The members that can take an instance, and why the others cannot; both in the server's

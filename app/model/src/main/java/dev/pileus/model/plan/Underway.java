@@ -6,43 +6,40 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.OperationKind;
 import java.util.List;
 
 /// Detects evacuations and restores in progress. Checks the operations too, because older servers
 /// report the member as Evacuated throughout.
 final class Underway {
-    private static final String EVACUATING = "Evacuating cluster member";
-    private static final String RESTORING = "Restoring cluster member";
-
     private Underway() {}
 
     static boolean on(ClusterImage image, MemberImage member) {
-        return is(image, member, MemberStatus.EVACUATING, EVACUATING)
-                || is(image, member, MemberStatus.RESTORING, RESTORING);
+        return is(image, member, MemberStatus.EVACUATING, OperationKind.EVACUATING_MEMBER)
+                || is(image, member, MemberStatus.RESTORING, OperationKind.RESTORING_MEMBER);
     }
 
     /// Returns the names of the members that are being evacuated.
     static List<String> evacuating(ClusterImage image) {
         return image.members().stream()
-                .filter(member -> is(image, member, MemberStatus.EVACUATING, EVACUATING))
+                .filter(member ->
+                        is(image, member, MemberStatus.EVACUATING, OperationKind.EVACUATING_MEMBER))
                 .map(MemberImage::name)
                 .toList();
     }
 
-    /// Returns whether a member has a running operation with this description. If the console's
-    /// operation list may be incomplete, the member's status (Evacuating or Restoring) also
-    /// suffices. Otherwise the status is ignored, since it stays in the database if the daemon dies
-    /// midway.
+    /// Returns whether a member has a running operation of this kind. If the console's operation
+    /// list may be incomplete, the member's status (Evacuating or Restoring) also suffices.
+    /// Otherwise the status is ignored, since it stays in the database if the daemon dies midway.
     private static boolean is(
-            ClusterImage image, MemberImage member, MemberStatus status, String description) {
+            ClusterImage image, MemberImage member, MemberStatus status, OperationKind kind) {
         boolean seesAll =
                 image.isCurrent(Part.OPERATIONS)
                         && !image.isRestricted()
                         && image.link() instanceof Link.Connected(_, var live)
                         && live;
         return (member.condition() == status && !seesAll)
-                || operations(image, member.name()).stream()
-                        .anyMatch(one -> one.description().equals(description));
+                || operations(image, member.name()).stream().anyMatch(kind::isRunning);
     }
 
     /// Returns the unfinished operations on a member, except token operations, which wait for a

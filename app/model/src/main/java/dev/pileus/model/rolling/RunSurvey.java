@@ -19,6 +19,7 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.store.internal.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,8 +172,6 @@ record RunSurvey(
     /// Returns whether an evacuation or a restore of the member runs. The status does not tell:
     /// older servers say Evacuated throughout.
     boolean isUnderway(String member) {
-        return operations(member).stream()
-                .anyMatch(
-                        one -> one.description().matches("(Evacuating|Restoring) cluster member"));
+        return operations(member).stream().anyMatch(one -> OperationKind.of(one).isMaintenance());
     }
 }

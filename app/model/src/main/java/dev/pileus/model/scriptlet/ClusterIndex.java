@@ -8,6 +8,7 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberReport;
 import dev.pileus.model.store.MemberReport.PackedJson;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.OperationKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class ClusterIndex {
         this.charge = charge;
         this.byMember = image.instancesByMember();
         image.operations().stream()
-                .filter(one -> one.description().equals("Creating instance") && !one.isFinished())
+                .filter(OperationKind.CREATING::isRunning)
                 .forEach(one -> creations.merge(one.location(), 1, Integer::sum));
     }
 

@@ -4,6 +4,7 @@ import dev.pileus.api.Event;
 import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.api.Operation;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.OperationKind;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -67,7 +68,7 @@ final class EventRouter {
     /// Rereads the members on every event of a member operation such as an evacuation, since older
     /// servers send the lifecycle event before they change the member's status.
     private static Set<Part> byOperation(Operation operation) {
-        var ofMember = operation.description().contains("cluster member");
+        var ofMember = OperationKind.of(operation).isOnMember();
         return ofMember ? EnumSet.of(Part.MEMBERS) : EnumSet.noneOf(Part.class);
     }
 }
