@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
@@ -79,8 +80,7 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home, String 
     }
 
     private static boolean isOutcome(WindowNotice notice) {
-        return notice.choices().stream()
-                .anyMatch(choice -> choice.title().equals(WindowNotice.DETAILS));
+        return notice.choices().stream().anyMatch(choice -> choice.role() == Role.DETAILS);
     }
 
     void toPlan(Runnable form) {

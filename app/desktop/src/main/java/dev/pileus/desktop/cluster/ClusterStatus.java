@@ -149,9 +149,7 @@ public final class ClusterStatus {
                                 Phrase.of("ownwork.run.linkLost", loss, run.headline(lost.since())))
                         .orElse(loss);
         var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? repairs() : List.of());
-        choices.add(
-                new WindowNotice.Choice(
-                        WindowNotice.DETAILS, () -> showDetails(brief, lost.trouble())));
+        choices.add(WindowNotice.Choice.details(() -> showDetails(brief, lost.trouble())));
         return new WindowNotice(Tone.DANGER, text, choices);
     }
 

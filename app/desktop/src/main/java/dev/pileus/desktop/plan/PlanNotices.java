@@ -3,6 +3,7 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.store.Entity;
@@ -78,6 +79,7 @@ final class PlanNotices {
                 .map(next ->
                         choice(
                                 next.title(),
+                                next.isUndo() ? Role.UNDO : Role.OTHER,
                                 () -> follow(report, () -> report.follow().accept(next))))
                 .ifPresent(choices::add);
         report.job()
@@ -88,20 +90,23 @@ final class PlanNotices {
                 .map(next ->
                         choice(
                                 next.title(),
+                                Role.OTHER,
                                 outcome.isDone() ? () -> follow(report, next.run()) : next.run()))
                 .ifPresent(choices::add);
-        choices.add(choice(WindowNotice.DETAILS, report.details()));
+        choices.add(WindowNotice.Choice.details(whileShown(report.details())));
         return new WindowNotice(tone(outcome), outcome.summary(), choices);
     }
 
-    private WindowNotice.Choice choice(Phrase title, Runnable work) {
-        return new WindowNotice.Choice(
-                title,
-                () -> {
-                    if (!lifetime.hasEnded()) {
-                        work.run();
-                    }
-                });
+    private WindowNotice.Choice choice(Phrase title, Role role, Runnable work) {
+        return new WindowNotice.Choice(title, role, whileShown(work));
+    }
+
+    private Runnable whileShown(Runnable work) {
+        return () -> {
+            if (!lifetime.hasEnded()) {
+                work.run();
+            }
+        };
     }
 
     /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its

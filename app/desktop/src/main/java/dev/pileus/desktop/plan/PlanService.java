@@ -333,7 +333,7 @@ public final class PlanService {
         var option =
                 new PlanOption(
                         Phrase.verbatim(""), () -> next.change().apply(cluster.image().get()));
-        var job = resumable(subject, List.of(option), next.title().equals(FollowUp.UNDO));
+        var job = resumable(subject, List.of(option), next.isUndo());
         var plan = option.plan();
         if (!runner.refusals(plan, Consent.NONE).isEmpty()) {
             propose(job);

@@ -10,6 +10,7 @@ import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.TopBarController.ProjectChoice;
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
@@ -226,8 +227,7 @@ public final class Shell {
                 old.equals(notice)
                         || (old.tone() == Tone.OK
                                 && old.choices().stream()
-                                        .allMatch(
-                                                one -> one.title().equals(WindowNotice.DETAILS))));
+                                        .allMatch(one -> one.role() == Role.DETAILS)));
         notices.add(notice);
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ final class WindowKeys {
     private boolean undoes() {
         for (var notice : shell.notices().reversed()) {
             for (var choice : notice.choices()) {
-                if (choice.title().equals(WindowNotice.UNDO)) {
+                if (choice.role() == Role.UNDO) {
                     shell.notices().remove(notice);
                     choice.run().run();
                     return true;

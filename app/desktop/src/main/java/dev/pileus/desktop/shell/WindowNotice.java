@@ -1,7 +1,6 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.Actions;
-import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -13,11 +12,6 @@ import java.util.Optional;
 ///
 /// @param choices the buttons, at most two
 public record WindowNotice(Tone tone, Phrase text, List<Choice> choices) {
-    /// The title of a choice that undoes the reported change. Ctrl+Z triggers it.
-    public static final Phrase UNDO = FollowUp.UNDO;
-
-    /// The title of a choice that only shows details.
-    public static final Phrase DETAILS = Phrase.of("plan.details");
 
     public WindowNotice {
         choices = List.copyOf(choices);
@@ -28,7 +22,24 @@ public record WindowNotice(Tone tone, Phrase text, List<Choice> choices) {
     }
 
     /// A button of the notice. Pressing it also dismisses the notice.
-    public record Choice(Phrase title, Runnable run) {
+    public record Choice(Phrase title, Role role, Runnable run) {
+        /// What a button means to the window, whatever its title.
+        public enum Role {
+            /// Undoes the reported change. Ctrl+Z triggers it.
+            UNDO,
+            /// Only shows details, so a newer notice may replace a success notice that has it.
+            DETAILS,
+            OTHER
+        }
+
+        public Choice(Phrase title, Runnable run) {
+            this(title, Role.OTHER, run);
+        }
+
+        public static Choice details(Runnable show) {
+            return new Choice(Phrase.of("plan.details"), Role.DETAILS, show);
+        }
+
         /// Returns a choice that runs the console action with this ID; empty if there is none.
         public static Optional<Choice> of(Actions actions, String id) {
             return actions.all().stream()

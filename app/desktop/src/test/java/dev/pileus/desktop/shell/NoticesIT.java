@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
@@ -115,7 +116,9 @@ class NoticesIT {
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("node2 was not restored")));
         for (var name : List.of("node3", "node4")) {
-            var undo = new WindowNotice.Choice(WindowNotice.UNDO, () -> undone.add(name));
+            var undo =
+                    new WindowNotice.Choice(
+                            Phrase.verbatim("Take back"), Role.UNDO, () -> undone.add(name));
             tell(new WindowNotice(Tone.OK, Phrase.verbatim(name + " was changed"), List.of(undo)));
         }
         assertThat(console.says("node3 was changed")).isFalse();

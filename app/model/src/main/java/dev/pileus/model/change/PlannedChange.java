@@ -165,5 +165,10 @@ public interface PlannedChange {
         public FollowUp(Phrase title, PlannedChange change) {
             this(title, _ -> change);
         }
+
+        /// Returns whether this follow-up was created with [#UNDO].
+        public boolean isUndo() {
+            return title.equals(UNDO);
+        }
     }
 }
