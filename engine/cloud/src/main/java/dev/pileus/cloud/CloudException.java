@@ -7,20 +7,31 @@ import org.jspecify.annotations.Nullable;
 /// network unchanged.
 public final class CloudException extends RuntimeException {
     private final transient Notice notice;
-    private final boolean connectionLost;
+    private final Kind kind;
+
+    /// The failures that callers handle differently. The kind is not sent over the network.
+    public enum Kind {
+        /// A call got no answer.
+        CONNECTION_LOST,
+        /// A program did not end in time.
+        TIMED_OUT,
+        /// No daemon's socket exists.
+        NO_DAEMON,
+        OTHER
+    }
 
     public CloudException(Notice notice) {
-        this(notice, false, null);
+        this(notice, Kind.OTHER, null);
     }
 
     public CloudException(Notice notice, Throwable cause) {
-        this(notice, false, cause);
+        this(notice, Kind.OTHER, cause);
     }
 
-    private CloudException(Notice notice, boolean connectionLost, @Nullable Throwable cause) {
+    public CloudException(Notice notice, Kind kind, @Nullable Throwable cause) {
         super(notice.text(), cause);
         this.notice = notice;
-        this.connectionLost = connectionLost;
+        this.kind = kind;
     }
 
     /// Returns an exception with the error message that has the given resource bundle key and
@@ -31,7 +42,11 @@ public final class CloudException extends RuntimeException {
 
     /// Returns the failure of a call that got no answer, and so may or may not have taken effect.
     public static CloudException connectionLost(Notice notice, @Nullable Throwable cause) {
-        return new CloudException(notice, true, cause);
+        return new CloudException(notice, Kind.CONNECTION_LOST, cause);
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     public Notice notice() {
@@ -40,6 +55,6 @@ public final class CloudException extends RuntimeException {
 
     /// Returns whether the server did not answer, as opposed to reporting a failure.
     public boolean isConnectionLost() {
-        return connectionLost;
+        return kind == Kind.CONNECTION_LOST;
     }
 }

@@ -46,9 +46,7 @@ final class DaemonOption {
         try {
             return Optional.of(socket());
         } catch (CloudException e) {
-            if (directory == null
-                    && name.isEmpty()
-                    && e.notice().key().equals("host.socket.none")) {
+            if (directory == null && name.isEmpty() && e.kind() == CloudException.Kind.NO_DAEMON) {
                 return Optional.empty();
             }
             throw e;

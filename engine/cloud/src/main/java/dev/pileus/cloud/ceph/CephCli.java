@@ -68,7 +68,7 @@ final class CephCli {
         try {
             return programs.run(command, "", limit);
         } catch (CloudException e) {
-            if (e.notice().key().equals("os.late")) {
+            if (e.kind() == CloudException.Kind.TIMED_OUT) {
                 throw new CloudException(
                         Notice.error("ceph.silent", String.join(" ", words), limit.toSeconds()), e);
             }

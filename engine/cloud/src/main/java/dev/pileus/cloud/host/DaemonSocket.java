@@ -1,6 +1,7 @@
 package dev.pileus.cloud.host;
 
 import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.Notice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ public final class DaemonSocket {
             }
         }
         return switch (found.size()) {
-            case 0 -> throw CloudException.of("host.socket.none", list(places));
+            case 0 -> throw none(list(places));
             case 1 -> found.getFirst().socket;
             default -> throw CloudException.of("host.socket.several", list(found));
         };
@@ -70,10 +71,15 @@ public final class DaemonSocket {
         var socket = Files.isDirectory(path) ? path.resolve(FILE) : path;
         if (Files.notExists(socket)) {
             throw choice.contains("/") || Files.isDirectory(path)
-                    ? CloudException.of("host.socket.none", socket.toString())
+                    ? none(socket.toString())
                     : CloudException.of("host.socket.unknown", choice);
         }
         return socket;
+    }
+
+    private static CloudException none(String places) {
+        return new CloudException(
+                Notice.error("host.socket.none", places), CloudException.Kind.NO_DAEMON, null);
     }
 
     private static String list(List<Place> places) {

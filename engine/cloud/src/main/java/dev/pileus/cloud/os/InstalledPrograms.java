@@ -43,7 +43,10 @@ public final class InstalledPrograms implements Programs {
                     .get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return new Result(words, process.exitValue(), output.join(), errors.join());
         } catch (TimeoutException e) {
-            throw new CloudException(Notice.error("os.late", words, limit.toSeconds()), e);
+            throw new CloudException(
+                    Notice.error("os.late", words, limit.toSeconds()),
+                    CloudException.Kind.TIMED_OUT,
+                    e);
         } catch (ExecutionException e) {
             throw new CloudException(
                     Notice.error("os.broken", words, String.valueOf(e.getCause())), e);

@@ -88,7 +88,10 @@ final class FakeCeph implements Programs {
         answers.putFirst(
                 start,
                 command -> {
-                    throw CloudException.of("os.late", command, 28);
+                    throw new CloudException(
+                            Notice.error("os.late", command, 28),
+                            CloudException.Kind.TIMED_OUT,
+                            null);
                 });
     }
 

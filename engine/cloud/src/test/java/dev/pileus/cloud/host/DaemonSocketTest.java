@@ -3,6 +3,7 @@ package dev.pileus.cloud.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.cloud.CloudException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,9 @@ class DaemonSocketTest {
 
         assertThat(List.of(find(root + "/m1"), find(socket.toString()))).containsOnly(socket);
         assertThatThrownBy(() -> find(root + "/m2")).hasMessageContaining("No daemon");
-        assertThatThrownBy(() -> find("lxd")).hasMessageContaining("No daemon");
+        assertThatThrownBy(() -> find("lxd"))
+                .hasMessageContaining("No daemon")
+                .hasFieldOrPropertyWithValue("kind", CloudException.Kind.NO_DAEMON);
         assertThatThrownBy(() -> find("incsu")).hasMessageContaining("pileus, incus or lxd");
     }
 }
