@@ -12,7 +12,6 @@ import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// The defaults that a storage pool sets for its volumes (`volume.*` keys), and whether its driver
@@ -21,10 +20,6 @@ import java.util.TreeMap;
 /// @param keys the defaults for new volumes, without the prefix `volume.`
 public record PoolDefaults(String pool, String driver, Map<String, String> keys) {
     private static final String PREFIX = "volume.";
-
-    /// The storage drivers that cannot limit a volume's size. They are listed by name, since
-    /// profiles are validated from the database alone.
-    private static final Set<String> WITHOUT_QUOTAS = Set.of("dir");
 
     /// The keys that pools of all drivers accept.
     static final Options OPTIONS =
@@ -61,7 +56,7 @@ public record PoolDefaults(String pool, String driver, Map<String, String> keys)
     }
 
     public boolean hasQuotas() {
-        return !WITHOUT_QUOTAS.contains(driver);
+        return DriverFeatures.of(driver).contains(PoolFeature.QUOTAS);
     }
 
     /// Returns the pool's `volume.size`, the default size of new volumes, in bytes; 0 if it is not

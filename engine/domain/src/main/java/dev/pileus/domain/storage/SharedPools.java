@@ -4,15 +4,11 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
 import java.util.Set;
 
-/// Determines a pool's driver features, such as being shared, from the database alone, so that all
-/// members decide alike whatever their hosts have installed. A test keeps it consistent with
-/// [PoolDriver#features].
-
+/// Determines a pool's [DriverFeatures], such as being shared, from the database alone.
 public final class SharedPools {
     /// An SQL condition that holds if the row `p` of `storage_pools` is a shared pool.
-    public static final String CONDITION = "p.driver IN ('ceph', 'cephfs')";
-
-    private static final String FILE_SYSTEM = "cephfs";
+    public static final String CONDITION =
+            "p.driver IN ('" + String.join("', '", DriverFeatures.shared()) + "')";
 
     private SharedPools() {}
 
@@ -30,25 +26,25 @@ public final class SharedPools {
     /// Returns whether a pool is shared, and only one member at a time can mount each of its
     /// volumes.
     public static boolean isExclusive(Reader reader, String pool) {
-        return isShared(reader, pool) && !isFileSystem(reader, pool);
+        var features = features(reader, pool);
+        return features.contains(PoolFeature.SHARED) && !features.contains(PoolFeature.MULTI_MOUNT);
     }
 
     /// Checks that a pool can hold root disks, if it exists.
     ///
     /// @throws ApiException 400 if it cannot
     public static void demandRootDisks(Reader reader, String pool) {
-        if (isFileSystem(reader, pool)) {
+        if (!features(reader, pool).contains(PoolFeature.INSTANCES)) {
             throw new ApiException(
                     400,
                     "Storage pool \"%s\" holds only custom volumes, no root disks".formatted(pool));
         }
     }
 
-    private static boolean isFileSystem(Reader reader, String pool) {
-        return !reader.select(
-                        "SELECT id FROM storage_pools WHERE name = ? AND driver = ?",
-                        pool,
-                        FILE_SYSTEM)
-                .isEmpty();
+    private static Set<PoolFeature> features(Reader reader, String pool) {
+        var drivers =
+                reader.select("SELECT driver FROM storage_pools WHERE name = ?", pool)
+                        .list(row -> row.text("driver"));
+        return DriverFeatures.of(drivers.isEmpty() ? "" : drivers.getFirst());
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.btrfs;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
@@ -27,8 +28,7 @@ import org.slf4j.LoggerFactory;
 /// The volumes of a `btrfs` pool. They have the directory layout of a `dir` pool, but each is a
 /// subvolume, and snapshots are read-only.
 final class BtrfsVolumes extends DirVolumes {
-    static final Set<PoolFeature> FEATURES =
-            Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.QUOTAS);
+    static final Set<PoolFeature> FEATURES = DriverFeatures.LOCAL;
 
     private static final Logger LOG = LoggerFactory.getLogger(BtrfsVolumes.class);
 

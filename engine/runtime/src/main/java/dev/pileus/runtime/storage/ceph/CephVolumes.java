@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
@@ -20,12 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// The volumes of a `ceph` pool: one RBD image each, with a file system on it.
 final class CephVolumes extends MountedVolumes {
-    static final Set<PoolFeature> FEATURES =
-            Set.of(
-                    PoolFeature.INSTANCES,
-                    PoolFeature.SHARED,
-                    PoolFeature.COPY_ON_WRITE,
-                    PoolFeature.QUOTAS);
+    static final Set<PoolFeature> FEATURES = DriverFeatures.CEPH;
 
     private static final Logger LOG = LoggerFactory.getLogger(CephVolumes.class);
     private static final long BLOCK = 8192;

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.cephfs;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
@@ -19,8 +20,7 @@ import org.slf4j.LoggerFactory;
 /// The volumes of a `cephfs` pool, laid out as in Incus: `custom/PROJECT_NAME`, with snapshots in
 /// its `.snap`. CephFS has no clones, so they are copies.
 final class CephFsVolumes extends MountedVolumes {
-    static final Set<PoolFeature> FEATURES =
-            Set.of(PoolFeature.SHARED, PoolFeature.MULTI_MOUNT, PoolFeature.QUOTAS);
+    static final Set<PoolFeature> FEATURES = DriverFeatures.CEPHFS;
 
     private static final Logger LOG = LoggerFactory.getLogger(CephFsVolumes.class);
     private static final String QUOTA = "ceph.quota.max_bytes";

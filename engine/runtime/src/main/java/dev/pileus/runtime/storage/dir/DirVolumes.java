@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.dir;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 /// `containers-snapshots/NAME/SNAPSHOT`, and likewise for `custom` and `images`. A driver with the
 /// same layout overrides how the directories are made and deleted.
 public class DirVolumes implements VolumeDriver {
-    static final Set<PoolFeature> FEATURES = Set.of(PoolFeature.INSTANCES);
+    static final Set<PoolFeature> FEATURES = DriverFeatures.DIR;
 
     private final Path pool;
     private final DirFolders folders = new DirFolders();

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage.labels;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
@@ -20,8 +21,7 @@ import org.slf4j.LoggerFactory;
 /// The base of the ZFS and LVM drivers, which find their volumes and snapshots through a [Catalog].
 /// A snapshot is read through a clone, so that it can be deleted while it is open.
 public abstract class LabelledVolumes extends MountedVolumes {
-    public static final Set<PoolFeature> FEATURES =
-            Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.QUOTAS);
+    public static final Set<PoolFeature> FEATURES = DriverFeatures.LOCAL;
 
     private static final Logger LOG = LoggerFactory.getLogger(LabelledVolumes.class);
 
