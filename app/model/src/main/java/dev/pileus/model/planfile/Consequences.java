@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,10 @@ import java.util.stream.Stream;
 final class Consequences {
     private static final Messages SYMBOLS = Messages.symbolic();
     private static final String PROBABLY = "placement.to.probably";
+
+    /// Matches a remark's tone and the glyph after it, which only repeats the tone.
+    private static final Pattern GLYPH =
+            Pattern.compile("^((?:ok|neutral|caution|danger): )\\p{S}+ ");
 
     private Consequences() {}
 
@@ -88,14 +93,18 @@ final class Consequences {
     /// Returns the consequences in `wanted` that `present` lacks, regardless of their order.
     static List<Consequence> missing(List<Consequence> wanted, List<Consequence> present) {
         var counts = new HashMap<String, Integer>();
-        present.forEach(one -> counts.merge(one.fact(), 1, Integer::sum));
+        present.forEach(one -> counts.merge(withoutGlyph(one), 1, Integer::sum));
         var missing = new ArrayList<Consequence>();
         for (var one : wanted) {
-            if (counts.merge(one.fact(), -1, Integer::sum) < 0) {
+            if (counts.merge(withoutGlyph(one), -1, Integer::sum) < 0) {
                 missing.add(one);
             }
         }
         return missing;
+    }
+
+    private static String withoutGlyph(Consequence consequence) {
+        return GLYPH.matcher(consequence.fact()).replaceFirst("$1");
     }
 
     /// Drops the instances' resource usage, which only the GUI reads and which only refines
