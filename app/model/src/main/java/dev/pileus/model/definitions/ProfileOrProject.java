@@ -7,6 +7,8 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +32,20 @@ public record ProfileOrProject(
     }
 
     @Override
+    public List<Remark> obstacles() {
+        return wanted instanceof Entity.Profile || wanted instanceof Entity.Project
+                ? List.of()
+                : List.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("definitions.create.unknown", wanted.name())));
+    }
+
+    @Override
     public List<Step> steps() {
+        if (!obstacles().isEmpty()) {
+            return List.of();
+        }
         return List.of(
                 new Step(
                         wanted.name(),
@@ -59,11 +74,15 @@ public record ProfileOrProject(
             implements Task {
         @Override
         public void run(ServerApi server) {
-            if (wanted instanceof Entity.Profile(var project, var name)) {
-                server.profiles()
-                        .create(project, new NewProfile(name, description, config, Map.of()));
-            } else {
-                server.projects().create(new NewProject(wanted.name(), description, config));
+            switch (wanted) {
+                case Entity.Profile(var project, var name) ->
+                        server.profiles()
+                                .create(
+                                        project,
+                                        new NewProfile(name, description, config, Map.of()));
+                case Entity.Project(var name) ->
+                        server.projects().create(new NewProject(name, description, config));
+                default -> throw new IllegalArgumentException("Cannot create " + wanted);
             }
         }
     }
