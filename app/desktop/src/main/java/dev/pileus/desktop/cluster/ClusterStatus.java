@@ -95,7 +95,7 @@ public final class ClusterStatus {
                                 .filter(Quorum.State.LOST::equals)
                                 .<Object>map(state -> state)
                                 .or(() -> split(image))
-                                .or(() -> Doubt.aboutHeartbeats(image));
+                                .or(() -> stalled(image));
         if (met.equals(trouble)) {
             return;
         }
@@ -103,6 +103,11 @@ public final class ClusterStatus {
         notice.ifPresent(shell.notices()::remove);
         notice = met.map(what -> notice(image));
         notice.ifPresent(shell.notices()::add);
+    }
+
+    /// Leaves out a single member: a new cluster lists it as offline until its first heartbeat.
+    private static Optional<Doubt.StalledHeartbeats> stalled(ClusterImage image) {
+        return Doubt.aboutHeartbeats(image).filter(_ -> image.members().size() > 1);
     }
 
     /// Detects a split cluster: returns the first member that reports a different database leader.
@@ -118,7 +123,7 @@ public final class ClusterStatus {
             return WindowNotice.of(
                     Tone.DANGER, Phrase.of("status.split", DoubtTexts.of(split.get())));
         }
-        var stalled = Doubt.aboutHeartbeats(image);
+        var stalled = stalled(image);
         if (stalled.isPresent()) {
             return WindowNotice.of(Tone.DANGER, DoubtTexts.of(stalled.get()));
         }
