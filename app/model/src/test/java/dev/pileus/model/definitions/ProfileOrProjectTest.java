@@ -1,0 +1,27 @@
+package dev.pileus.model.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProfileOrProjectTest {
+    @Test
+    void aGroupIsNotCreatedAsAProject() {
+        var plan =
+                new ProfileOrProject(
+                        new Entity.Group("shop"),
+                        "",
+                        Map.of(),
+                        new StockCommands(Product.INCUS, ""));
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.obstacles())
+                .extracting(Remark::headline)
+                .containsExactly(Phrase.of("definitions.create.unknown", "shop"));
+    }
+}
