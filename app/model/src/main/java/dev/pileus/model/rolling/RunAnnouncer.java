@@ -44,6 +44,10 @@ final class RunAnnouncer {
     /// Announces the run as paused, since this console stops executing it.
     void leave() {
         announce(true);
+        // Closing interrupts a write, which may fail or collide with this one. No retry follows.
+        if (progress != null && !due.equals(Instant.MAX) && !context.run().hasEnded()) {
+            publish(context.run().id(), progress);
+        }
     }
 
     private void announce(boolean paused) {
