@@ -8,7 +8,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX shell")
 class ShellWordsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "plain", "a b", "it's", "$HOME `id` \"x\"", "*", "~", "a\nb", "\\"})

@@ -29,7 +29,7 @@ public final class HostServices {
 
     private HostServices() {}
 
-    /// Returns the answer of each service in use to "Can these members be away?". Asks nobody. A
+    /// Returns the answer of each service in use to "Can these members be away?". Does no I/O. A
     /// list of pools or networks that is not current may hide a service.
     public static Map<HostService, ServiceAnswer> without(
             ClusterImage image, Collection<String> away) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// What one [HostService] says about the absence of some members.
 ///
 /// @param ground the evidence, in sentences
-/// @param faults what is wrong with the service now, whoever is away
+/// @param faults the current faults of the service, independent of the absent members
 /// @param at when the service was asked; empty if the answer follows from the cluster's state
 public record ServiceAnswer(State state, Phrase ground, List<Fault> faults, Optional<Instant> at) {
     public ServiceAnswer {
