@@ -94,6 +94,11 @@
       </dependency>
       <dependency>
         <groupId>dev.pileus</groupId>
+        <artifactId>pileus-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pileus</groupId>
         <artifactId>pileus-starlark</artifactId>
         <version>${project.version}</version>
       </dependency>

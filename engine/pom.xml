@@ -11,6 +11,7 @@
   <name>Pileus engine</name>
 
   <modules>
+    <module>base</module>
     <module>api</module>
     <module>trust</module>
     <module>starlark</module>

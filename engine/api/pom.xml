@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>

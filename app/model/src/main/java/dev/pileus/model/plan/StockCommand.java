@@ -1,6 +1,6 @@
 package dev.pileus.model.plan;
 
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import java.nio.file.Path;
 import java.util.Set;
 

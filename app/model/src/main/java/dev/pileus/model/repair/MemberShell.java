@@ -1,6 +1,6 @@
 package dev.pileus.model.repair;
 
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

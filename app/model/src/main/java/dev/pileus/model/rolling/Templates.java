@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;

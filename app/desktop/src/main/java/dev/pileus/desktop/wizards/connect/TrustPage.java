@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;

@@ -1,7 +1,7 @@
 package dev.pileus.model.services.internal;
 
 import dev.pileus.api.Json;
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;

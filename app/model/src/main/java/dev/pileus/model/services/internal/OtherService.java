@@ -1,6 +1,6 @@
 package dev.pileus.model.services.internal;
 
-import dev.pileus.api.internal.ShellWords;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;

@@ -1,4 +1,4 @@
-package dev.pileus.api.internal;
+package dev.pileus.base.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
