@@ -1,6 +1,5 @@
 package dev.pileus.tooling;
 
-import com.jcraft.jsch.Session;
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
 import dev.pileus.desktop.Picture;

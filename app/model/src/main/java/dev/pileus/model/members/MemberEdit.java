@@ -8,7 +8,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;

@@ -9,7 +9,6 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

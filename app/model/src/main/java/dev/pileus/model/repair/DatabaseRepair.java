@@ -13,7 +13,6 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -2,7 +2,6 @@ package dev.pileus.model.repair;
 
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.HostChange;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;

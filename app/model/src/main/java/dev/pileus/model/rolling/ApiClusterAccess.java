@@ -28,7 +28,6 @@ import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

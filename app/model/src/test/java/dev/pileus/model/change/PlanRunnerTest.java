@@ -7,7 +7,6 @@ import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -15,7 +15,6 @@ import dev.pileus.model.rolling.HostRunner.JobState;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.services.internal.HostStatements;
-import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;

@@ -13,7 +13,6 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.edits.internal.SharedResource.Impact;
 import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
