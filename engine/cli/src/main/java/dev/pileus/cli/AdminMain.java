@@ -1,6 +1,10 @@
 package dev.pileus.cli;
 
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.DaemonLock;
+import dev.pileus.cli.base.MemberOption;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.cli.cloud.CloudCommand;
 import dev.pileus.cli.cluster.ClusterCommand;
 import dev.pileus.cli.init.InitCommand;

@@ -3,6 +3,7 @@ package dev.pileus.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.database.local.LocalDatabase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.pileus.domain;
 
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
 import dev.pileus.database.Statement;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.events.EventHub;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.database.Database;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.database.sqlite.SqliteFile.SqliteLibrary;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.caller.Caller;

@@ -61,6 +61,7 @@ class EngineRulesTest {
                     .that()
                     .resideInAnyPackage(
                             "dev.pileus.database",
+                            "dev.pileus.database.local",
                             "dev.pileus.database.sqlite..",
                             "dev.pileus.database.migration..")
                     .should()

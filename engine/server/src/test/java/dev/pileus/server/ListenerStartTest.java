@@ -3,7 +3,7 @@ package dev.pileus.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.config.ConfigValues;

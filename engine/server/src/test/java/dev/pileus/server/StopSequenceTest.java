@@ -2,7 +2,7 @@ package dev.pileus.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.config.ConfigValues;

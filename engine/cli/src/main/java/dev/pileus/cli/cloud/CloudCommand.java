@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.session.Passphrase;
 import java.security.SecureRandom;
 import picocli.CommandLine.Command;

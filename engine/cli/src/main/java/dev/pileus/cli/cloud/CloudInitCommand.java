@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.plan.CloudPlan;
 import dev.pileus.cloud.preseed.CloudPreseed;
 import dev.pileus.cloud.session.LanLookup;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.host.DaemonSocket;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudHost;
 import dev.pileus.cloud.HostReport;

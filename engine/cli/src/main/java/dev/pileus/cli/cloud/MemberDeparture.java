@@ -2,7 +2,7 @@ package dev.pileus.cli.cloud;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.ServerApi;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;

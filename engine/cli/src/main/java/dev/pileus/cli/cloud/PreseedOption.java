@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cloud.preseed.CloudPreseed;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

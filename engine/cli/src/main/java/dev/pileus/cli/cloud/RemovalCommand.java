@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.removal.CephRemoval;
 import dev.pileus.cloud.removal.RemovalCheck;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.TextTable;
+import dev.pileus.cli.base.TextTable;
 import dev.pileus.cloud.Notice;
 import java.io.PrintWriter;
 import java.util.List;

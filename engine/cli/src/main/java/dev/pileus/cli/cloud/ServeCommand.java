@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.Pause;
 import dev.pileus.cloud.session.MemberService;
 import java.io.IOException;

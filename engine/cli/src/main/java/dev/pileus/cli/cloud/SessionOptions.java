@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cloud.Ports;
 import dev.pileus.cloud.preseed.CloudPreseed;
 import dev.pileus.cloud.session.JoinAgent;

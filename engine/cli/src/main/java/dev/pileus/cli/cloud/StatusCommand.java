@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudException;

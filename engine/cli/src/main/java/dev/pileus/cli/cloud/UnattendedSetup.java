@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.Lookup;
 import dev.pileus.cloud.Notice;

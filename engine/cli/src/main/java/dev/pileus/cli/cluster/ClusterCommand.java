@@ -1,10 +1,10 @@
 package dev.pileus.cli.cluster;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.DaemonLock;
-import dev.pileus.cli.MemberOption;
-import dev.pileus.cli.Terminal;
-import dev.pileus.cli.TextTable;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.DaemonLock;
+import dev.pileus.cli.base.MemberOption;
+import dev.pileus.cli.base.Terminal;
+import dev.pileus.cli.base.TextTable;
 import dev.pileus.client.ClientException;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.RaftRole;

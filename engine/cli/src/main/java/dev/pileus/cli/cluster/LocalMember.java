@@ -1,11 +1,11 @@
 package dev.pileus.cli.cluster;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.cluster.MemberList.Entry;
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.LocalDatabase;
 import dev.pileus.database.WriteOutcome;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.database.raft.RaftRole;
 import java.nio.file.Path;
 import java.util.List;

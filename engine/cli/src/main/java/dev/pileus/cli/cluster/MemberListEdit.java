@@ -1,6 +1,6 @@
 package dev.pileus.cli.cluster;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.cluster.MemberList.Entry;
 import dev.pileus.client.HostAddress;
 import dev.pileus.database.raft.RaftRole;

@@ -1,9 +1,9 @@
 package dev.pileus.cli.cluster;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.MemberOption;
-import dev.pileus.cli.Terminal;
-import dev.pileus.cli.TextTable;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.MemberOption;
+import dev.pileus.cli.base.Terminal;
+import dev.pileus.cli.base.TextTable;
 import dev.pileus.client.ClientException;
 import java.util.List;
 import java.util.Locale;

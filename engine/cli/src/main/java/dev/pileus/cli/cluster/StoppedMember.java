@@ -1,7 +1,7 @@
 package dev.pileus.cli.cluster;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.DaemonLock;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.cluster.MemberList.Entry;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.OfflineRepair;

@@ -2,7 +2,7 @@ package dev.pileus.cli.init;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterGroup;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.ServerApi;
 import dev.pileus.trust.Fingerprint;

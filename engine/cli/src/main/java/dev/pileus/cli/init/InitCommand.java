@@ -1,8 +1,8 @@
 package dev.pileus.cli.init;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.MemberOption;
-import dev.pileus.cli.Terminal;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.MemberOption;
+import dev.pileus.cli.base.Terminal;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import java.util.List;

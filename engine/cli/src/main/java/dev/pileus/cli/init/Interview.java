@@ -2,8 +2,8 @@ package dev.pileus.cli.init;
 
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.cli.init.ClusterSetup.TargetMember;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
@@ -289,7 +289,7 @@ final class Interview {
 
         /// Uses a join token to add this server's certificate to the cluster's trust store.
         ///
-        /// @throws dev.pileus.cli.CommandException if the cluster rejects the token
+        /// @throws dev.pileus.cli.base.CommandException if the cluster rejects the token
         Invitation redeem(JoinToken token);
 
         /// The result of looking up a host interface by name.

@@ -4,7 +4,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project.NewProject;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.init;
 
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.cli.init.Interview.InitEnvironment;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.ServerApi;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.pileus.cli.init;
 
 import dev.pileus.api.JoinToken;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.ClusterSetup.TargetMember;
 import dev.pileus.cli.init.FanQuestions.InterfaceAddress;
 import dev.pileus.cli.init.Interview.InitEnvironment;

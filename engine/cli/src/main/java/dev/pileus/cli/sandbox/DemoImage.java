@@ -1,6 +1,6 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.DaemonLock;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

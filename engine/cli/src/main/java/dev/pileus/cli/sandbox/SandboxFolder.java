@@ -3,7 +3,7 @@ package dev.pileus.cli.sandbox;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.trust.files.DirectoryMounts;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;

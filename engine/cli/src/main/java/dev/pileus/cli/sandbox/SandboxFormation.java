@@ -3,7 +3,7 @@ package dev.pileus.cli.sandbox;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;

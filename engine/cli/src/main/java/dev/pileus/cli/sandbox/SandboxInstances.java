@@ -9,7 +9,7 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.OperationCalls.OperationOutcome;

@@ -3,7 +3,7 @@ package dev.pileus.cli.sql;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pileus.api.Json;
 import dev.pileus.api.yaml.YamlWriter;
-import dev.pileus.cli.TextTable;
+import dev.pileus.cli.base.TextTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.cloud.Lookup;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.plan.FakeHost;

@@ -3,7 +3,7 @@ package dev.pileus.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.cluster.MemberList.Entry;
 import dev.pileus.database.raft.RaftRole;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.cli.init.ClusterSetup.TargetMember;
 import dev.pileus.cli.init.FanQuestions.InterfaceAddress;
 import dev.pileus.cli.init.Interview.InitEnvironment;

@@ -3,8 +3,8 @@ package dev.pileus.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.cli.CommandException;
-import dev.pileus.cli.Dialogue;
+import dev.pileus.cli.base.CommandException;
+import dev.pileus.cli.base.Dialogue;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.testkit.ClusterOptions;

@@ -6,7 +6,7 @@ import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;

@@ -3,7 +3,7 @@ package dev.pileus.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.pileus.cli.CommandException;
+import dev.pileus.cli.base.CommandException;
 import java.io.ByteArrayInputStream;
 
 class MemberListFuzzTest {

@@ -8,7 +8,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.TrustToken;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Decision;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;

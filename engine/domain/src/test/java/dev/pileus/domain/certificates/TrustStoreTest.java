@@ -3,8 +3,8 @@ package dev.pileus.domain.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.database.LocalDatabase;
 import dev.pileus.database.WriteOutcome;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.caller.Caller.Trust;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.OtherDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.TestDatabase;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Operation;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.copies.CopyOperations.CopyJob;
 import dev.pileus.domain.copies.CopyOperations.CopySubject;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterGroup.GroupChange;
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.events.EventHub;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Warning;
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
 import dev.pileus.database.WriteOutcome;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.members.Liveness;

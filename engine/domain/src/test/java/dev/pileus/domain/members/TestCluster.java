@@ -2,7 +2,7 @@ package dev.pileus.domain.members;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Decision;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;

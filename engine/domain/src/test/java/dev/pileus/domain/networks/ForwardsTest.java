@@ -11,7 +11,7 @@ import dev.pileus.api.NetworkForward;
 import dev.pileus.api.NetworkForward.ForwardPort;
 import dev.pileus.api.NetworkForward.ForwardUpdate;
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.peers.Peers;

@@ -1,7 +1,7 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.Network.NewNetwork;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.definitions.Definition.HostTask;

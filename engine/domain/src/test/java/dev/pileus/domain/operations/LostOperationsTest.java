@@ -3,7 +3,7 @@ package dev.pileus.domain.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Operation;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.events.EventHub;

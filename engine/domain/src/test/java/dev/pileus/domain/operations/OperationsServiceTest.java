@@ -8,7 +8,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Event;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Decision;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Clock;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;

@@ -9,7 +9,7 @@ import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
 import dev.pileus.domain.TestDatabase;
 import java.nio.file.Path;

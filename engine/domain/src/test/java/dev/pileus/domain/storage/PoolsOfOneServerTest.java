@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;

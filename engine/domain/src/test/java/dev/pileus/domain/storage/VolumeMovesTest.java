@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException.NoLeaderException;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.ForgetfulDatabase;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;

@@ -4,7 +4,7 @@ import static dev.pileus.domain.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Warning;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.warnings.WarningsService.WarningSubject;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-/// The registry of storage drivers and the parts that they share. Each driver is a package below.
+/// The parts that storage drivers share. Each driver is a package below.
 @NullMarked
 package dev.pileus.runtime.storage;
 

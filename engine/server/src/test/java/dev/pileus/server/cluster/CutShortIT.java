@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.server.TestMember;
 import dev.pileus.testkit.StockClients;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.pileus.domain.networks.NetworkDriver;
 import dev.pileus.domain.networks.NetworkKeys;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.runtime.HostFiles;
-import dev.pileus.runtime.network.NetworkDrivers;
+import dev.pileus.runtime.drivers.NetworkDrivers;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealContainers;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.pileus.server.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.database.Batch;
-import dev.pileus.database.LocalDatabase;
 import dev.pileus.database.Statement;
 import dev.pileus.database.WriteOutcome;
+import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.pileus.runtime.network;
+package dev.pileus.runtime.drivers;
 
 import dev.pileus.domain.networks.NetworkDriver;
 import dev.pileus.runtime.HostFiles;

@@ -1,4 +1,4 @@
-package dev.pileus.cli;
+package dev.pileus.cli.base;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;

@@ -1,10 +1,17 @@
-package dev.pileus.database;
+package dev.pileus.database.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database.TableListener;
+import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.BrokenConstraintException;
+import dev.pileus.database.Decision;
+import dev.pileus.database.Example;
+import dev.pileus.database.Rows;
+import dev.pileus.database.Statement;
+import dev.pileus.database.WriteOutcome;
 import dev.pileus.database.migration.Migrations;
 import dev.pileus.database.migration.Migrations.Migration;
 import dev.pileus.database.sqlite.SqliteFile;

@@ -1,4 +1,4 @@
-package dev.pileus.cli;
+package dev.pileus.cli.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

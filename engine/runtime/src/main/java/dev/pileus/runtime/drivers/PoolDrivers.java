@@ -1,4 +1,4 @@
-package dev.pileus.runtime.storage;
+package dev.pileus.runtime.drivers;
 
 import dev.pileus.domain.storage.PoolDriver;
 import dev.pileus.runtime.storage.btrfs.BtrfsDriver;

@@ -1,4 +1,4 @@
-package dev.pileus.cli;
+package dev.pileus.cli.base;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;

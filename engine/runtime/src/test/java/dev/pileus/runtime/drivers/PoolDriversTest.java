@@ -1,4 +1,4 @@
-package dev.pileus.runtime.storage;
+package dev.pileus.runtime.drivers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,12 @@
-package dev.pileus.database;
+package dev.pileus.database.local;
 
+import dev.pileus.database.Batch;
+import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.Database.TableListener;
+import dev.pileus.database.DatabaseException;
+import dev.pileus.database.WriteOutcome;
 import dev.pileus.database.migration.Migrations;
 import dev.pileus.database.sqlite.SqliteFile;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.pileus.cli;
+package dev.pileus.cli.base;
 
 import java.io.BufferedReader;
 import java.io.IOException;
