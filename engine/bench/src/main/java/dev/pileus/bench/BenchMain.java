@@ -149,13 +149,13 @@ public final class BenchMain implements Runnable {
             return List.of(
                     new Benchmark(
                             "list instances (recursion=1)",
-                            on -> demand(on.client().instances().list())),
+                            on -> require(on.client().instances().list())),
                     new Benchmark(
                             "list with states (recursion=2)",
-                            on -> demand(on.client().instances().listWithStates())));
+                            on -> require(on.client().instances().listWithStates())));
         }
 
-        private static void demand(List<?> answer) {
+        private static void require(List<?> answer) {
             if (answer.isEmpty()) {
                 throw new IllegalStateException("an empty list is no measurement");
             }

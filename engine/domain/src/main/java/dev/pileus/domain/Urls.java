@@ -27,7 +27,7 @@ public final class Urls {
     /// Rejects a name that is too long for a URL, since such an object could never be deleted.
     ///
     /// @throws ApiException 400 if it has more than 200 characters
-    public static void demandShort(String name) {
+    public static void requireShort(String name) {
         if (name.length() > LONGEST_NAME) {
             throw new ApiException(400, "Names have at most %d characters".formatted(LONGEST_NAME));
         }

@@ -75,7 +75,7 @@ public final class HostPipe implements AutoCloseable {
         return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()));
     }
 
-    /// Starts a command that reads from [#input] and whose harmless warnings [#demandSuccess(int,
+    /// Starts a command that reads from [#input] and whose harmless warnings [#requireSuccess(int,
     /// int)] can tolerate. Discards its standard output.
     ///
     /// @param harmless tests a line of standard error
@@ -96,7 +96,7 @@ public final class HostPipe implements AutoCloseable {
     public static void run(List<String> command, Path output) {
         try (var pipe =
                 start(command, Redirect.from(NOTHING.toFile()), Redirect.to(output.toFile()))) {
-            pipe.demandSuccess(500);
+            pipe.requireSuccess(500);
         }
     }
 
@@ -114,7 +114,7 @@ public final class HostPipe implements AutoCloseable {
     public static void runTolerating(List<String> command, int code, Predicate<String> harmless) {
         var nothing = NOTHING.toFile();
         try (var pipe = start(command, Redirect.from(nothing), Redirect.to(nothing), harmless)) {
-            pipe.demandSuccess(500, code);
+            pipe.requireSuccess(500, code);
         }
     }
 
@@ -151,13 +151,13 @@ public final class HostPipe implements AutoCloseable {
     /// @param status the HTTP status to report for any other exit code
     /// @throws ApiException with the start of standard error if the process failed; 500 if the wait
     ///   is interrupted
-    public void demandSuccess(int status) {
-        demandSuccess(status, 0);
+    public void requireSuccess(int status) {
+        requireSuccess(status, 0);
     }
 
     /// Waits for the process to exit, and throws unless the exit code is 0, or is `tolerated` while
     /// standard error has at least one line and all its lines are harmless.
-    public void demandSuccess(int status, int tolerated) {
+    public void requireSuccess(int status, int tolerated) {
         try {
             var code = process.waitFor();
             // bounded wait: a child of the process may keep standard error open

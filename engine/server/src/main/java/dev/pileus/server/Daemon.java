@@ -270,7 +270,7 @@ public final class Daemon implements AutoCloseable {
         storage.answer(handlers);
         instances.answer(handlers, moves.moves());
         moves.answer(handlers);
-        routes.add(new PeerRoutes(handlers, gate::demandOpen));
+        routes.add(new PeerRoutes(handlers, gate::requireOpen));
         return routes;
     }
 

@@ -10,7 +10,6 @@ import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageImportService;
 import dev.pileus.domain.images.ImagePublishing;
 import dev.pileus.domain.instances.ContainerSpecFactory;
-import dev.pileus.domain.instances.Contents;
 import dev.pileus.domain.instances.CreationService;
 import dev.pileus.domain.instances.DeviceChecks;
 import dev.pileus.domain.instances.DiskSources;
@@ -31,6 +30,7 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.InstancesService;
 import dev.pileus.domain.instances.PowerService;
 import dev.pileus.domain.instances.RebuildService;
+import dev.pileus.domain.instances.RootVolumeFiller;
 import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MembersService;
@@ -173,7 +173,8 @@ final class InstanceWiring implements AutoCloseable {
                         work,
                         power,
                         images,
-                        new Contents(base.global, images, imageVolumes, volumes, new DirFolders()));
+                        new RootVolumeFiller(
+                                base.global, images, imageVolumes, volumes, new DirFolders()));
         refresh =
                 new InstanceRefresh(
                         base.global,
@@ -230,7 +231,7 @@ final class InstanceWiring implements AutoCloseable {
                         sources.random()),
                 images,
                 checks,
-                new Contents(base.global, images, imageVolumes, volumes, new DirFolders()),
+                new RootVolumeFiller(base.global, images, imageVolumes, volumes, new DirFolders()),
                 base.operations,
                 powers,
                 work,

@@ -23,7 +23,7 @@ final class ServerKey {
         if (files.exist()) {
             return files.load();
         }
-        demandNone(files);
+        requireNone(files);
         var identity = certificates.create(names(hostName), addresses());
         files.saveInSharedDirectory(identity);
         return identity;
@@ -31,7 +31,7 @@ final class ServerKey {
 
     /// Fails if only one of `server.crt` and `server.key` exists: clients and members may know the
     /// old certificate, and would not trust a newly generated one.
-    private static void demandNone(IdentityFiles files) throws IOException {
+    private static void requireNone(IdentityFiles files) throws IOException {
         for (var file : List.of(files.certificate(), files.key())) {
             if (Files.exists(file)) {
                 throw new IOException(

@@ -33,7 +33,7 @@ final class StateDirectory implements AutoCloseable {
     ///
     /// @throws IOException if it cannot be used, or another daemon uses it
     static StateDirectory open(Path path) throws IOException {
-        demandShort(path.resolve(SOCKET));
+        requireShort(path.resolve(SOCKET));
         try {
             Files.createDirectories(path);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(MODE));
@@ -55,7 +55,7 @@ final class StateDirectory implements AutoCloseable {
         throw new IOException("another daemon runs in " + path);
     }
 
-    private static void demandShort(Path socket) throws IOException {
+    private static void requireShort(Path socket) throws IOException {
         var length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
         if (length > LONGEST_SOCKET) {
             throw new IOException(

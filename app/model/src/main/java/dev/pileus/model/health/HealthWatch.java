@@ -33,14 +33,14 @@ public final class HealthWatch implements AutoCloseable {
     /// changes wait for the next interval.
     private static final int MANY = 2000;
 
-    /// The interval between two rounds of member queries. With [RollingSurvey#PER_ROUND], it limits
-    /// a large cluster's survey to twenty members a second.
+    /// The interval between two rounds of member queries. With [IncrementalSurvey#PER_ROUND], it
+    /// limits a large cluster's survey to twenty members a second.
     private static final Duration ROUNDS = Duration.ofSeconds(5);
 
     private static final Duration CEPH_INTERVAL = Duration.ofSeconds(30);
 
     private final Surveyor surveyor;
-    private final RollingSurvey rolling;
+    private final IncrementalSurvey rolling;
     private final Function<ClusterImage, CephSurvey> cephSource;
     private final MuteBook mutes;
     private final InstantSource time;
@@ -88,7 +88,7 @@ public final class HealthWatch implements AutoCloseable {
             InstantSource time,
             Consumer<HealthState> listener) {
         this.surveyor = surveyor;
-        this.rolling = new RollingSurvey(surveyor);
+        this.rolling = new IncrementalSurvey(surveyor);
         this.cephSource = cephSource;
         this.image = first;
         this.mutes = mutes;
@@ -165,7 +165,7 @@ public final class HealthWatch implements AutoCloseable {
             askingCeph.ask();
         }
         boolean grown = newest.instances().size() > before.instances().size();
-        if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND)
+        if ((grown && newest.instances().size() <= IncrementalSurvey.PER_ROUND)
                 || !newest.pending().equals(before.pending())) {
             surveying.ask();
         }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// Sends the requests of a [HealthSurvey]. A member that fails the first request gets no further
 /// ones, so a hung member costs only one timeout.
-final class Surveyor implements RollingSurvey.Source {
+final class Surveyor implements IncrementalSurvey.Source {
     /// The maximum number of instances whose backups are listed with one request each; for more,
     /// the database is queried.
     static final int MOST_INSTANCES = 500;

@@ -56,8 +56,8 @@ final class SandboxInstances {
     /// busybox; [#ensure] reports that later.
     void prepare(int count) {
         if (count > 0 && isRoot() && DemoImage.isAvailable()) {
-            demandPool();
-            demandImage();
+            requirePool();
+            requireImage();
         }
     }
 
@@ -76,8 +76,8 @@ final class SandboxInstances {
             throw new CommandException("only root can start them");
         }
         try {
-            demandPool();
-            demandImage();
+            requirePool();
+            requireImage();
             var there = settled();
             var stopped =
                     names(count).stream()
@@ -161,7 +161,7 @@ final class SandboxInstances {
     }
 
     /// Creates the default pool and root disk, unless the cluster already has a storage pool.
-    private void demandPool() {
+    private void requirePool() {
         if (!cluster.storagePools().list().isEmpty()) {
             return;
         }
@@ -175,7 +175,7 @@ final class SandboxInstances {
                 .change(PROJECT, "default", new ProfileUpdate("", Map.of(), Map.of("root", root)));
     }
 
-    private void demandImage() {
+    private void requireImage() {
         if (any(cluster.images().aliases(), alias -> alias.name().equals(IMAGE))) {
             return;
         }

@@ -100,7 +100,7 @@ final class LocalOsds {
                     .findFirst()
                     .orElseThrow(() -> CloudException.of("ceph.disk.used", path));
         }
-        disk.demandBlank(programs);
+        disk.requireBlank(programs);
         return records.stream()
                 .filter(record -> !record.formatted() && record.source().equals(path))
                 .findFirst()

@@ -48,7 +48,7 @@ record OsdDisk(Path device) {
     }
 
     /// Fails unless the disk has neither a partition table nor a known signature.
-    void demandBlank(Programs programs) {
+    void requireBlank(Programs programs) {
         if (programs.run("blkid", "--probe", device.toString()).status() != NOTHING_FOUND) {
             throw CloudException.of("ceph.disk.used", device.toString());
         }

@@ -56,7 +56,7 @@ final class PeerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        votes.demandFree(request);
+        votes.requireFree(request);
         return RequestVoteReplyProto.parseFrom(
                 call(request.getServerRequest(), RequestKind.REQUEST_VOTE, request.toByteArray()));
     }

@@ -146,7 +146,7 @@ final class Replica implements AutoCloseable {
         var outcomes = new ArrayList<WriteOutcome>(entries.size());
         var group = new ApplyGroup(proposers);
         for (var entry : entries) {
-            demandSameLog(entry.at());
+            requireSameLog(entry.at());
             var decoded = EntryCodec.decode(entry.content());
             if (decoded instanceof Entry.Migrate(var step)) {
                 outcomes.addAll(finish(group));
@@ -162,7 +162,7 @@ final class Replica implements AutoCloseable {
 
     /// Rejects an entry at an already applied index with a newer term. It belongs to a diverged
     /// log, and skipping it would silently make this replica differ from the others.
-    private void demandSameLog(TermIndex at) {
+    private void requireSameLog(TermIndex at) {
         if (at.getIndex() <= position.getIndex() && at.getTerm() > position.getTerm()) {
             throw new DatabaseException(
                     "this member has applied writes that the cluster's log does not hold: another member has lost files. Remove this member and add it again, or repair the database from it");

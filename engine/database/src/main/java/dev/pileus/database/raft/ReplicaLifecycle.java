@@ -313,7 +313,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
                 Replica.open(folder.prepareLive(), folder.root(), settings.migrations(), changes);
         try {
             var node = RaftNode.start(settings, identity.group(), replica, links, this, start);
-            demandLog(node, replica);
+            requireLog(node, replica);
             var calls = new RaftCalls(links, identity.group());
             var readIndex = new ReadIndex(settings.member(), node, calls);
             local = new LocalReplica(replica, node, readIndex, readable);
@@ -325,7 +325,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
     }
 
     /// Fails if the replica is ahead of its log, which means that log files were lost.
-    private void demandLog(RaftNode node, Replica replica) {
+    private void requireLog(RaftNode node, Replica replica) {
         try {
             var logged = node.view().lastLogged();
             if (logged < replica.position().getIndex()) {

@@ -31,7 +31,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
     ///   unsupported format, such as an optimized backup
     static ArchiveIndex of(ArchiveContents contents, ArchiveKind kind) {
         var index = contents.index();
-        demandKind(index.get("type").text(), kind);
+        requireKind(index.get("type").text(), kind);
         if (index.get("optimized").isTrue()) {
             throw refusal(
                     "This server cannot import an optimized backup (driver \"%s\"): export it again without --optimized-storage"
@@ -72,7 +72,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
                 index.get("name").text(), index.get("pool").text(), snapshots, config);
     }
 
-    private static void demandKind(String type, ArchiveKind kind) {
+    private static void requireKind(String type, ArchiveKind kind) {
         // Treats a missing type as an instance backup: the earliest archives have no type.
         var found = type.isEmpty() ? ArchiveKind.INSTANCE.type() : type;
         if (!found.equals(kind.type())) {

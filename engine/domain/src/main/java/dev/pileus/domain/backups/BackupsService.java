@@ -120,7 +120,7 @@ public final class BackupsService {
                     wanted.name().isEmpty()
                             ? nextName(BackupsRepository.of(reader, owner))
                             : wanted.name();
-            demandFree(reader, owner, name);
+            requireFree(reader, owner, name);
             return new Decision<>(
                     BackupsRepository.insert(owner, here.id(), file, name, wanted, time.instant()),
                     name);
@@ -168,7 +168,7 @@ public final class BackupsService {
         Function<Reader, Batch> rename =
                 reader -> {
                     var backup = known(reader, owner, name);
-                    demandFree(reader, owner, newName);
+                    requireFree(reader, owner, newName);
                     return BackupsRepository.rename(backup, newName);
                 };
         var _ = database.read(rename::apply);
@@ -236,7 +236,7 @@ public final class BackupsService {
         return backup;
     }
 
-    private static void demandFree(Reader reader, BackupOwner owner, String name) {
+    private static void requireFree(Reader reader, BackupOwner owner, String name) {
         if (BackupsRepository.of(reader, owner).stream()
                 .anyMatch(found -> found.name().equals(name))) {
             throw new ApiException(409, "Backup \"%s\" already exists".formatted(name));
@@ -244,7 +244,7 @@ public final class BackupsService {
     }
 
     private static void checkName(String name) {
-        Urls.demandShort(name);
+        Urls.requireShort(name);
         if (!NAME.matcher(name).matches()) {
             throw new ApiException(
                     400,

@@ -95,7 +95,7 @@ public record Caller(
     /// request itself has been checked earlier.
     ///
     /// @throws ApiException 403 if it may not
-    public static void demandUse(String project) {
+    public static void requireUse(String project) {
         if (!current().map(caller -> caller.mayUse(project)).orElse(true)) {
             throw new ApiException(403, "not authorized");
         }

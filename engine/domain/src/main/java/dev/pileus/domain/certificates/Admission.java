@@ -67,7 +67,7 @@ public final class Admission {
         if (token.isPresent()) {
             return admitByToken(token.get(), certificate);
         }
-        demandPassword(address, request.password());
+        requirePassword(address, request.password());
         return certificates.add(
                 named(request, address, CertificateType.CLIENT),
                 certificate,
@@ -97,7 +97,7 @@ public final class Admission {
             CertificateRequest request, X509Certificate certificate, String address) {
         var token = joinToken(request.proof());
         if (token.isEmpty()) {
-            demandPassword(address, request.password());
+            requirePassword(address, request.password());
         }
         return certificates.add(
                 named(request, request.name(), CertificateType.SERVER),
@@ -114,7 +114,7 @@ public final class Admission {
                                 .orElse(Batch.empty()));
     }
 
-    private void demandPassword(String address, String password) {
+    private void requirePassword(String address, String password) {
         var hash = settings.value(TRUST_PASSWORD);
         var host = Caller.network(address);
         if (password.isEmpty() || hash.isEmpty() || !attempts.attempt(host, password, hash)) {

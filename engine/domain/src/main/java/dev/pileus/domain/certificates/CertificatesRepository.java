@@ -133,7 +133,7 @@ final class CertificatesRepository {
                                 """,
                                 fingerprint);
         for (var project : projects) {
-            demandProject(reader, project);
+            requireProject(reader, project);
             batch.one(
                     """
                     INSERT INTO certificates_projects (certificate_id, project_id)
@@ -146,7 +146,7 @@ final class CertificatesRepository {
         return batch.build();
     }
 
-    private static void demandProject(Reader reader, String project) {
+    private static void requireProject(Reader reader, String project) {
         if (reader.select("SELECT id FROM projects WHERE name = ?", project).isEmpty()) {
             throw new ApiException(404, "Project not found");
         }

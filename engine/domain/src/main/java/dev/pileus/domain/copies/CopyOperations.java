@@ -83,7 +83,7 @@ public final class CopyOperations {
         if (remote.isEmpty()) {
             return accept(subject, job);
         }
-        project.demandImageServer(remote.get().url().toString());
+        project.requireImageServer(remote.get().url().toString());
         return dial(subject, remote.get(), job);
     }
 

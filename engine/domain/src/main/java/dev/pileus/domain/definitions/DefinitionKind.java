@@ -35,7 +35,7 @@ public interface DefinitionKind {
     /// Rejects a new pool or network that would exceed a limit of its scope, such as its project.
     ///
     /// @return a batch to write together with the insertion
-    default Batch demandRoom(Reader reader, Scope scope) {
+    default Batch requireRoom(Reader reader, Scope scope) {
         return Batch.empty();
     }
 

@@ -97,7 +97,7 @@ public final class DefinitionsService {
         var batch = Batch.builder();
         var present = find(reader, scope, wanted.name());
         if (present.isEmpty()) {
-            batch.add(kind.demandRoom(reader, scope))
+            batch.add(kind.requireRoom(reader, scope))
                     .add(statements.insert(scope, wanted.name(), wanted.type(), ""));
         } else {
             if (!present.get().type().equals(wanted.type())) {

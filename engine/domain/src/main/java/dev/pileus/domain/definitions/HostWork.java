@@ -34,7 +34,7 @@ final class HostWork {
     }
 
     /// Fails with 500 unless all the given members of a pool or network respond.
-    void demandAlive(List<DefinitionPart> parts) {
+    void requireAlive(List<DefinitionPart> parts) {
         var others =
                 parts.stream()
                         .map(DefinitionPart::location)

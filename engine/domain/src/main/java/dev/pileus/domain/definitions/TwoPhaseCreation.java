@@ -41,7 +41,7 @@ final class TwoPhaseCreation {
                     definition.parts().stream()
                             .filter(part -> part.stage() != DefinitionStage.CREATED)
                             .toList();
-            hostWork.demandAlive(missing);
+            hostWork.requireAlive(missing);
             var refusal = hostWork.createEverywhere(scope, definition, missing);
             if (refusal.isPresent()) {
                 var cause = refusal.get().cause();
@@ -78,7 +78,7 @@ final class TwoPhaseCreation {
         }
         var keys = DefinitionKeys.of(kind, kind.complete(reader, wanted));
         return Batch.builder()
-                .add(kind.demandRoom(reader, scope))
+                .add(kind.requireRoom(reader, scope))
                 .add(statements.insert(scope, wanted.name(), wanted.type(), wanted.description()))
                 .add(
                         statements.insertPart(

@@ -33,7 +33,7 @@ final class TwoPhaseDeletion {
                         .toList();
         if (!made.isEmpty()) {
             // Fails before anything changes if a member is down.
-            hostWork.demandAlive(made);
+            hostWork.requireAlive(made);
             database.change(reader -> {
                 var present = unused(reader, scope, name);
                 return Batch.of(

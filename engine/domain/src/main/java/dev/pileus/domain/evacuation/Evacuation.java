@@ -106,10 +106,10 @@ public final class Evacuation {
     /// Evacuates, but fails if a running instance has no target, as when all members lose power
     /// together. The member then stays available, and starts its instances when it returns.
     void runForShutdown(Progress progress) throws InterruptedException {
-        run(InstanceEvacuationMode.AUTO, progress, Evacuation::demandTarget);
+        run(InstanceEvacuationMode.AUTO, progress, Evacuation::requireTarget);
     }
 
-    private static void demandTarget(EvacuationStep step) {
+    private static void requireTarget(EvacuationStep step) {
         if (step.decision() instanceof EvacuationDecision.Stranded) {
             throw new ApiException(400, "No other member can take " + step.instance().url());
         }
@@ -198,7 +198,7 @@ public final class Evacuation {
                         report.done();
                     });
         }
-        report.demandSuccess("Failed to evacuate instances");
+        report.requireSuccess("Failed to evacuate instances");
     }
 
     /// Evacuates the instances one at a time, so that the placement scriptlet sees the earlier
@@ -234,7 +234,7 @@ public final class Evacuation {
                     .orElse(step);
         } catch (ApiException e) {
             report.failed(instance, describeLocation(instance), e);
-            report.demandSuccess("Failed to evacuate instances");
+            report.requireSuccess("Failed to evacuate instances");
             throw e;
         }
     }

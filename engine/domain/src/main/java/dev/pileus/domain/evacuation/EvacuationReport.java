@@ -86,18 +86,18 @@ final class EvacuationReport {
     /// Checks that no instance has failed to be evacuated or restored.
     ///
     /// @throws ApiException 500 listing each failed instance and its location, if there are any
-    void demandSuccess(String what) {
-        demandNone(failures, what);
+    void requireSuccess(String what) {
+        requireNone(failures, what);
     }
 
     /// Checks that no instance has failed to start.
     ///
     /// @throws ApiException 500 listing the instances that failed to start, if there are any
-    void demandStarted(String what) {
-        demandNone(notStarted, what);
+    void requireStarted(String what) {
+        requireNone(notStarted, what);
     }
 
-    private static void demandNone(List<String> instances, String what) {
+    private static void requireNone(List<String> instances, String what) {
         if (!instances.isEmpty()) {
             throw new ApiException(500, what + ": " + String.join("; ", instances));
         }

@@ -89,7 +89,7 @@ public final class OfflineMoveService {
         var candidates =
                 database.readLatest(reader -> {
                     var project = Projects.known(reader, instance.project());
-                    Instances.demandTargets(project);
+                    Instances.requireTargets(project);
                     var need =
                             new PlacementNeeds(
                                     wish,

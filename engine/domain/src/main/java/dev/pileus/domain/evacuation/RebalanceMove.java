@@ -63,13 +63,13 @@ public final class RebalanceMove {
     private void move(StoredInstance instance, Member target) throws InterruptedException {
         running.run(
                 instance,
-                this::demandMovable,
+                this::requireMovable,
                 target,
                 Map.of(LoadShedding.LAST_MOVE, Long.toString(time.instant().getEpochSecond())),
                 TransferProgress.silent(time));
     }
 
-    private void demandMovable(StoredInstance now) {
+    private void requireMovable(StoredInstance now) {
         if (!LoadShedding.allowsRestart(now) || power.power(now) != PowerState.RUNNING) {
             throw new ApiException(409, "The instance has changed since it was chosen");
         }

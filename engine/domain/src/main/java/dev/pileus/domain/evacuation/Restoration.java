@@ -68,7 +68,7 @@ public final class Restoration {
         events.publish(
                 LifecycleEvent.of(
                         "cluster-member-restored", Urls.of("cluster", "members", here.name())));
-        report.demandStarted("The member works again, but not everything runs on it");
+        report.requireStarted("The member works again, but not everything runs on it");
     }
 
     private void fill(EvacuationReport report) throws InterruptedException {
@@ -93,7 +93,7 @@ public final class Restoration {
                     fetch(instance, report);
                     report.done();
                 });
-        report.demandSuccess("Failed to restore instances");
+        report.requireSuccess("Failed to restore instances");
     }
 
     private void fetch(StoredInstance instance, EvacuationReport report)

@@ -131,11 +131,11 @@ public final class TakeoverService {
 
     private void fence(Takeover takeover, StoredInstance instance) {
         try {
-            demandCurrent(takeover);
+            requireCurrent(takeover);
             takeover.rootMount(instance).fence(database, volumes.of(instance));
             if (InstanceRunner.wasUp(instance)) {
                 for (var volume : database.read(reader -> Volumes.sharedOf(reader, instance))) {
-                    demandCurrent(takeover);
+                    requireCurrent(takeover);
                     custody.revoke(volume, takeover.source());
                 }
             }
@@ -148,7 +148,7 @@ public final class TakeoverService {
 
     /// Throws 409 if this member has lost the takeover. Must directly precede a fence, which on RBD
     /// blocklists the image's current user, even if that is the instance's new member.
-    private void demandCurrent(Takeover takeover) {
+    private void requireCurrent(Takeover takeover) {
         if (!database.readLatest(takeover::isCurrent)) {
             throw cancelled();
         }

@@ -35,7 +35,7 @@ public final class GroupsService {
     /// @throws ApiException 400 if the server is not clustered
     public List<ClusterGroup> list() {
         return database.read(reader -> {
-            demandCluster(reader);
+            requireCluster(reader);
             return GroupsRepository.all(reader).stream()
                     .map(group -> shown(reader, group))
                     .toList();
@@ -44,7 +44,7 @@ public final class GroupsService {
 
     public ClusterGroup get(String name) {
         return database.read(reader -> {
-            demandCluster(reader);
+            requireCluster(reader);
             return shown(reader, known(reader, name));
         });
     }
@@ -52,8 +52,8 @@ public final class GroupsService {
     public void create(ClusterGroup wanted) {
         GroupNames.check(wanted.name());
         database.change(reader -> {
-            demandCluster(reader);
-            demandFree(reader, wanted.name());
+            requireCluster(reader);
+            requireFree(reader, wanted.name());
             var group =
                     new Group(
                             0,
@@ -73,7 +73,7 @@ public final class GroupsService {
     /// @param change may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ClusterGroup> change) {
         database.change(reader -> {
-            demandCluster(reader);
+            requireCluster(reader);
             var revision = Revision.of(reader, "cluster_groups", "name", name);
             var group = known(reader, name);
             var wanted = change.apply(shown(reader, group));
@@ -96,13 +96,13 @@ public final class GroupsService {
     ///   does not exist, 409 if the name is taken
     public void rename(String name, String newName) {
         database.change(reader -> {
-            demandCluster(reader);
+            requireCluster(reader);
             var group = known(reader, name);
             if (group.isDefault()) {
                 throw new ApiException(403, "The \"default\" group cannot be renamed");
             }
             GroupNames.check(newName);
-            demandFree(reader, newName);
+            requireFree(reader, newName);
             return Batch.builder()
                     .add(GroupsRepository.rename(group, newName))
                     .add(uses.renamed(reader, name, newName))
@@ -118,7 +118,7 @@ public final class GroupsService {
     ///   it does not exist
     public void delete(String name) {
         database.change(reader -> {
-            demandCluster(reader);
+            requireCluster(reader);
             var group = known(reader, name);
             if (group.isDefault()) {
                 throw new ApiException(403, "The 'default' cluster group cannot be deleted");
@@ -202,13 +202,13 @@ public final class GroupsService {
                 .orElseThrow(() -> new ApiException(404, "Cluster_group not found"));
     }
 
-    private static void demandFree(Reader reader, String name) {
+    private static void requireFree(Reader reader, String name) {
         if (GroupsRepository.find(reader, name).isPresent()) {
             throw new ApiException(409, "Name \"" + name + "\" already in use");
         }
     }
 
-    private static void demandCluster(Reader reader) {
+    private static void requireCluster(Reader reader) {
         if (!GroupsRepository.isClustered(reader)) {
             throw new ApiException(400, "This server is not clustered");
         }
@@ -240,7 +240,7 @@ public final class GroupsService {
             if (name.isEmpty()) {
                 throw new ApiException(400, "No name provided");
             }
-            Urls.demandShort(name);
+            Urls.requireShort(name);
             if (name.contains("/")) {
                 throw new ApiException(400, "Cluster group names may not contain slashes");
             }

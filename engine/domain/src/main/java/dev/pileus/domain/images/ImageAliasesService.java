@@ -50,7 +50,7 @@ public final class ImageAliasesService {
         var owner =
                 database.decide(reader -> {
                     var home = ImageSelection.owner(reader, project);
-                    demandFree(reader, home, wanted.name());
+                    requireFree(reader, home, wanted.name());
                     var target = target(reader, project, wanted.target());
                     return new Decision<>(
                             AliasesRepository.insert(
@@ -90,7 +90,7 @@ public final class ImageAliasesService {
                 database.decide(reader -> {
                     var home = ImageSelection.owner(reader, project);
                     var alias = known(reader, home, name);
-                    demandFree(reader, home, newName);
+                    requireFree(reader, home, newName);
                     return new Decision<>(AliasesRepository.rename(alias, newName), home);
                 });
         events.publish(event("image-alias-renamed", owner, newName).with("old_name", name));
@@ -109,7 +109,7 @@ public final class ImageAliasesService {
         events.publish(event("image-alias-deleted", owner, name));
     }
 
-    static void demandFree(Reader reader, String owner, String name) {
+    static void requireFree(Reader reader, String owner, String name) {
         if (AliasesRepository.find(reader, owner, name).isPresent()) {
             throw new ApiException(409, "Alias \"%s\" already exists".formatted(name));
         }

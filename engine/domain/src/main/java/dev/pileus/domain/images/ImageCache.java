@@ -54,7 +54,7 @@ public final class ImageCache {
     String provide(
             String project, NewImage.Source source, List<String> architectures, Progress progress)
             throws InterruptedException {
-        remote.demandServer(project, source);
+        remote.requireServer(project, source);
         var wanted = architectures.isEmpty() ? remote.architectures(project) : architectures;
         var origin = Origin.of(source);
         var known = database.readLatest(reader -> known(reader, project, origin, wanted));

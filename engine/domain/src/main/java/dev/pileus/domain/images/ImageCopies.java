@@ -69,7 +69,7 @@ public final class ImageCopies {
                 fingerprint,
                 () -> {
                     if (files.has(fingerprint)) {
-                        demandAlike(upload, fingerprint);
+                        requireAlike(upload, fingerprint);
                     } else {
                         files.keep(upload, fingerprint);
                     }
@@ -84,7 +84,7 @@ public final class ImageCopies {
 
     /// Rejects an upload that is split differently from the stored image. The fingerprint covers
     /// only the concatenated files, so the same bytes split elsewhere are a different image.
-    private void demandAlike(ImageUpload upload, String fingerprint) {
+    private void requireAlike(ImageUpload upload, String fingerprint) {
         var there = files.files(fingerprint);
         if (there.size() != (upload.split() ? 2 : 1)
                 || there.getFirst().size() != upload.metadata().toFile().length()) {
@@ -96,7 +96,7 @@ public final class ImageCopies {
     /// Ensures that this member has an image's files, fetching them from another member if needed.
     ///
     /// @throws ApiException 404 if the image does not exist or no reachable member has it
-    public void demandHere(String fingerprint) {
+    public void requireHere(String fingerprint) {
         locks.with(
                 fingerprint,
                 () -> {
@@ -166,7 +166,7 @@ public final class ImageCopies {
         handlers.on(
                         Fetch.class,
                         (message, stream) -> {
-                            demandHere(message.fingerprint());
+                            requireHere(message.fingerprint());
                             return new Done();
                         })
                 .on(
@@ -292,7 +292,7 @@ public final class ImageCopies {
 
     private void copyHere(String fingerprint) {
         try {
-            demandHere(fingerprint);
+            requireHere(fingerprint);
         } catch (ApiException e) {
             LOG.warn("Cannot copy image {} to this member: {}", fingerprint, e.text());
         }

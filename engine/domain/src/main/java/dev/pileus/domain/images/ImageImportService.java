@@ -228,7 +228,7 @@ public final class ImageImportService {
     }
 
     private Batch insertion(Reader reader, String project, Image image, Optional<Origin> origin) {
-        ProjectRoom.demand(reader, project);
+        ProjectRoom.require(reader, project);
         var owner = Projects.owner(reader, project, Feature.IMAGES);
         DiskLimits.of(reader, owner).checkImage(image.size());
         var present =
@@ -240,7 +240,7 @@ public final class ImageImportService {
             throw new ApiException(409, "Image with same fingerprint already exists");
         }
         var profiles = Projects.owner(reader, project, Feature.PROFILES).id();
-        ImagesService.demandProfiles(reader, profiles, image.profiles());
+        ImagesService.requireProfiles(reader, profiles, image.profiles());
         var batch = Batch.builder().add(MembersReader.staying(reader, here.id()));
         present.ifPresent(spare -> batch.add(ImagesRepository.setAside(spare)));
         batch.add(ImagesRepository.insert(owner.id(), image, profiles, here.id()));
@@ -250,7 +250,7 @@ public final class ImageImportService {
                 source -> batch.add(ImageOrigins.follow(owner.id(), image.fingerprint(), source)));
         for (var alias : image.aliases()) {
             ImageAliasesService.checkName(alias.name());
-            ImageAliasesService.demandFree(reader, owner.name(), alias.name());
+            ImageAliasesService.requireFree(reader, owner.name(), alias.name());
             batch.add(
                     AliasesRepository.insert(
                             owner.name(), image.fingerprint(), alias.name(), alias.description()));

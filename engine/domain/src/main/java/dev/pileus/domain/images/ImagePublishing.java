@@ -70,7 +70,7 @@ public final class ImagePublishing {
     ///   snapshot
     public Operation publish(StoredInstance instance, NewImage wanted) {
         var source = wanted.source().name();
-        demandPublishable(instance, source);
+        requirePublishable(instance, source);
         var algorithm =
                 wanted.compressionAlgorithm().isEmpty()
                         ? ImageSettings.of(database, settings, instance.project()).compression()
@@ -99,7 +99,7 @@ public final class ImagePublishing {
 
     /// Mounts the stopped instance, or opens its snapshot, whose files are packed into the image.
     private OpenSnapshot open(StoredInstance instance, String name) {
-        demandPublishable(instance, name);
+        requirePublishable(instance, name);
         var slash = name.indexOf('/');
         return slash < 0
                 ? volumes.mount(instance)::folder
@@ -107,7 +107,7 @@ public final class ImagePublishing {
     }
 
     /// Checks that the files cannot change: an instance must be stopped, and a snapshot must exist.
-    private void demandPublishable(StoredInstance instance, String name) {
+    private void requirePublishable(StoredInstance instance, String name) {
         var slash = name.indexOf('/');
         if (slash < 0) {
             if (containers.power(instance.handle()).isUp()) {

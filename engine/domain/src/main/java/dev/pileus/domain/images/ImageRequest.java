@@ -25,7 +25,7 @@ public record ImageRequest(
         Instant expiresAt,
         List<String> profiles) {
     public ImageRequest {
-        Urls.demandShort(filename);
+        Urls.requireShort(filename);
         properties = Map.copyOf(properties);
         aliases = List.copyOf(aliases);
         profiles = List.copyOf(profiles);

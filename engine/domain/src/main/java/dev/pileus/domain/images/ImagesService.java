@@ -113,7 +113,7 @@ public final class ImagesService {
     ///
     /// @param fingerprint the full fingerprint, as returned by [#resolve]
     public void unpack(String fingerprint, Path folder) {
-        copies.demandHere(fingerprint);
+        copies.requireHere(fingerprint);
         files.unpack(fingerprint, folder);
         database.change(reader -> use(fingerprint));
     }
@@ -126,7 +126,7 @@ public final class ImagesService {
     ///
     /// @param fingerprint the full fingerprint
     public List<ImageFile> files(String fingerprint) {
-        copies.demandHere(fingerprint);
+        copies.requireHere(fingerprint);
         return files.files(fingerprint);
     }
 
@@ -151,8 +151,8 @@ public final class ImagesService {
                         throw notFollowed();
                     }
                     var profiles = Projects.owner(reader, project, Feature.PROFILES).id();
-                    demandProfiles(reader, profiles, wanted.profiles());
-                    ProjectRoom.demand(reader, image.image().project());
+                    requireProfiles(reader, profiles, wanted.profiles());
+                    ProjectRoom.require(reader, image.image().project());
                     return new Decision<>(
                             ImagesRepository.update(image, unique(wanted), profiles),
                             image.image());
@@ -285,7 +285,7 @@ public final class ImagesService {
     /// Throws 404 unless all the named profiles exist.
     ///
     /// @param owner the row ID of the project that owns the profiles
-    static void demandProfiles(Reader reader, long owner, List<String> names) {
+    static void requireProfiles(Reader reader, long owner, List<String> names) {
         for (var name : names) {
             if (reader.select(
                             "SELECT id FROM profiles WHERE project_id = ? AND name = ?",

@@ -136,15 +136,16 @@ public final class RemoteImages {
     }
 
     /// Rejects, with 403, a server that the project may not use.
-    void demandServer(String project, NewImage.Source source) {
-        database.read(reader -> Projects.known(reader, project)).demandImageServer(source.server());
+    void requireServer(String project, NewImage.Source source) {
+        database.read(reader -> Projects.known(reader, project))
+                .requireImageServer(source.server());
     }
 
     /// Looks up a remote image, if the project may use its server.
     ///
     /// @throws ApiException if the lookup fails or the project forbids the server
     Offer find(String project, NewImage.Source source, List<String> architectures) {
-        demandServer(project, source);
+        requireServer(project, source);
         return servers.find(source, architectures);
     }
 
@@ -190,7 +191,7 @@ public final class RemoteImages {
                                         !ImageOrigins.images(reader, origin).contains(image.id())))
                 .ifPresent(image ->
                         database.change(reader -> {
-                            ProjectRoom.demand(reader, image.image().project());
+                            ProjectRoom.require(reader, image.image().project());
                             return ImageOrigins.move(origin, image);
                         }));
     }

@@ -75,9 +75,9 @@ public final class BridgedNics {
     static void checkNew(
             Reader reader, String project, long member, Expansion wanted, boolean isCopy) {
         var nics = nics(wanted);
-        demandServed(reader, project, wanted, nics);
+        requireServed(reader, project, wanted, nics);
         if (!isCopy) {
-            demandDistinct(reader, member, nics, nics, other -> true);
+            requireDistinct(reader, member, nics, nics, other -> true);
         }
     }
 
@@ -86,8 +86,8 @@ public final class BridgedNics {
         var before = new HashSet<>(nics(expansion(now)));
         var nics = nics(wanted);
         var changed = nics.stream().filter(nic -> !before.contains(nic)).toList();
-        demandServed(reader, now.project(), wanted, changed);
-        demandDistinct(reader, now.member(), changed, nics, other -> other.id() != now.id());
+        requireServed(reader, now.project(), wanted, changed);
+        requireDistinct(reader, now.member(), changed, nics, other -> other.id() != now.id());
     }
 
     /// Checks before a start that the instance's NIC addresses fit their networks and are not used
@@ -96,8 +96,8 @@ public final class BridgedNics {
     static void checkStart(Reader reader, StoredInstance instance, Predicate<StoredInstance> isUp) {
         var nics = nics(expansion(instance));
         var fixed = nics.stream().filter(nic -> !nic.addresses.isEmpty()).toList();
-        demandServed(reader, instance.project(), expansion(instance), fixed);
-        demandDistinct(
+        requireServed(reader, instance.project(), expansion(instance), fixed);
+        requireDistinct(
                 reader,
                 instance.member(),
                 nics,
@@ -105,7 +105,7 @@ public final class BridgedNics {
                 other -> other.id() != instance.id() && isUp.test(other));
     }
 
-    private static void demandServed(
+    private static void requireServed(
             Reader reader, String project, Expansion expansion, List<Nic> nics) {
         for (var nic : nics) {
             try {
@@ -123,7 +123,7 @@ public final class BridgedNics {
     /// @param own all NICs of the instance that is checked
     /// @param counts selects which other instances of the member count as conflicts; called only
     ///   for those that share an address
-    private static void demandDistinct(
+    private static void requireDistinct(
             Reader reader,
             long member,
             List<Nic> checked,

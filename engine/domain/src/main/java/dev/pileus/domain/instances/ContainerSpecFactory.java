@@ -43,7 +43,7 @@ public final class ContainerSpecFactory {
     /// @throws ApiException 400 if a key or device is invalid on this member
     ContainerSpec of(StoredInstance instance) {
         InstanceOptions.checkInstance(instance.expandedConfig());
-        Devices.demandSupported(instance.expandedDevices());
+        Devices.requireSupported(instance.expandedDevices());
         var mounts =
                 DiskSources.names(instance.expandedDevices()).stream()
                         .map(disk -> mount(instance, disk))

@@ -34,7 +34,7 @@ public final class CreationService {
     private final PlacementService placement;
     private final InstanceDraftFactory drafts;
     private final ImageSource images;
-    private final Contents contents;
+    private final RootVolumeFiller filler;
     private final OperationsService operations;
     private final PowerService power;
     private final KeyedLocks work;
@@ -48,7 +48,7 @@ public final class CreationService {
             InstanceDraftFactory drafts,
             ImageSource images,
             DeviceChecks checks,
-            Contents contents,
+            RootVolumeFiller filler,
             OperationsService operations,
             PowerService power,
             KeyedLocks work,
@@ -58,19 +58,12 @@ public final class CreationService {
         this.database = database;
         this.reservation =
                 new InstanceReservation(
-                        database,
-                        here,
-                        placement,
-                        drafts,
-                        images,
-                        checks,
-                        contents.volumes(),
-                        time);
+                        database, here, placement, drafts, images, checks, filler.volumes(), time);
         this.here = here;
         this.placement = placement;
         this.drafts = drafts;
         this.images = images;
-        this.contents = contents;
+        this.filler = filler;
         this.operations = operations;
         this.power = power;
         this.work = work;
@@ -106,7 +99,7 @@ public final class CreationService {
         var name = drafts.name(wanted);
         var owner =
                 database.readLatest(reader -> {
-                    InstanceReservation.demandFree(reader, project, name);
+                    InstanceReservation.requireFree(reader, project, name);
                     return Projects.known(reader, project).name();
                 });
         return operations.start(
@@ -192,7 +185,7 @@ public final class CreationService {
                 wanted,
                 delivery,
                 progress,
-                _ -> contents.fill(instance, wanted.source(), progress));
+                _ -> filler.fill(instance, wanted.source(), progress));
     }
 
     /// Places an instance and builds it on this member, from files that only this member has.

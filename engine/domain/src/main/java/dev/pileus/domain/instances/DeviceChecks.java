@@ -48,7 +48,7 @@ public final class DeviceChecks {
     /// profile, and are only checked for conflicts here.
     void check(Reader reader, String project, InstanceUpdate own, Expansion expansion) {
         devices.check(reader, project, own.config(), own.devices());
-        Devices.demandDistinct(expansion.devices());
+        Devices.requireDistinct(expansion.devices());
     }
 
     /// Returns the statements that make an instance update conflict with a concurrent deletion of

@@ -117,7 +117,7 @@ public final class InstanceImport {
     /// the root disk assigned to a storage pool.
     private InstanceUpdate checked(
             Reader reader, StoredProject project, ImportedInstance imported) {
-        InstanceReservation.demandFree(reader, project.name(), imported.name());
+        InstanceReservation.requireFree(reader, project.name(), imported.name());
         var own = rooted(reader, project, imported);
         check(reader, project, own, "The instance");
         check(reader, project, imported.snapshots(), pool(reader, project, own));
@@ -169,7 +169,7 @@ public final class InstanceImport {
         try {
             InstanceOptions.checkInstance(own.config());
             checks.check(reader, project.name(), own, alone);
-            Devices.demandSupported(own.devices());
+            Devices.requireSupported(own.devices());
         } catch (ApiException e) {
             throw new ApiException(
                     e.status(),
@@ -187,7 +187,7 @@ public final class InstanceImport {
         var former = imported.formerPool();
         var pool = imported.pool();
         if (!pool.isEmpty()) {
-            demandPool(reader, project, pool);
+            requirePool(reader, project, pool);
         } else if (project.allowsPool(former) && isPool(reader, former)) {
             pool = former;
         }
@@ -222,8 +222,8 @@ public final class InstanceImport {
 
     /// Rejects a requested storage pool that is missing or forbidden. Runs before the device
     /// checks, whose error message would attribute the problem to the imported instance.
-    private static void demandPool(Reader reader, StoredProject project, String pool) {
-        project.demandPool(pool);
+    private static void requirePool(Reader reader, StoredProject project, String pool) {
+        project.requirePool(pool);
         if (!isPool(reader, pool)) {
             throw new ApiException(
                     400,

@@ -108,7 +108,7 @@ public final class InstanceRefresh {
     /// @throws ApiException 400 if it is running, protected or its own source, 404 if the source is
     ///   missing
     public Operation refreshing(StoredInstance instance, InstanceSource source) {
-        demandReplaceable(instance);
+        requireReplaceable(instance);
         var original = database.readLatest(reader -> original(reader, instance, source));
         return operations.start(
                 BackgroundTask.of(
@@ -132,7 +132,7 @@ public final class InstanceRefresh {
             RefreshSource source)
             throws InterruptedException {
         database.readLatest(reader -> {
-            ProjectRoom.demand(reader, instance.project());
+            ProjectRoom.require(reader, instance.project());
             return instance;
         });
         procedure.fromOutside(
@@ -144,7 +144,7 @@ public final class InstanceRefresh {
         if (source.source().contains("/")) {
             throw new ApiException(400, "An instance cannot be refreshed from a snapshot");
         }
-        ProjectRoom.demand(reader, instance.project());
+        ProjectRoom.require(reader, instance.project());
         var original =
                 Instances.known(
                         reader,
@@ -156,7 +156,7 @@ public final class InstanceRefresh {
         return original;
     }
 
-    private void demandReplaceable(StoredInstance instance) {
+    private void requireReplaceable(StoredInstance instance) {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance must be stopped to be refreshed");
         }
@@ -183,7 +183,7 @@ public final class InstanceRefresh {
 
     private Target target(long row) {
         var instance = resident(row);
-        demandReplaceable(instance);
+        requireReplaceable(instance);
         return new Target(instance);
     }
 
@@ -225,7 +225,7 @@ public final class InstanceRefresh {
 
         @Override
         public void confirm() {
-            demandReplaceable(resident(instance.id()));
+            requireReplaceable(resident(instance.id()));
         }
 
         @Override

@@ -103,7 +103,7 @@ public final class InstanceRelocation {
         if (source.equals(target)) {
             database.change(change);
         } else {
-            InstanceVolumes.demandNoOrphan(target);
+            InstanceVolumes.requireNoOrphan(target);
             if (!pool(from).equals(pool(to))) {
                 var snapshots =
                         database.read(reader -> SnapshotsRepository.all(reader, from)).stream()
@@ -123,7 +123,7 @@ public final class InstanceRelocation {
     private Plan plan(Reader reader, StoredInstance now, InstancePost wanted, boolean staying) {
         var name = wanted.name().isEmpty() ? now.name() : wanted.name();
         var projectName = wanted.project().isEmpty() ? now.project() : wanted.project();
-        Caller.demandUse(projectName);
+        Caller.requireUse(projectName);
         var project = Projects.known(reader, projectName);
         var own = overridden(now.own(), wanted);
         SnapshotSchedule.checkChange(now.own().config(), own.config());
@@ -135,10 +135,10 @@ public final class InstanceRelocation {
         }
         if (renamed) {
             InstanceNames.check(name);
-            InstancesService.demandFree(reader, projectName, name);
+            InstancesService.requireFree(reader, projectName, name);
         }
-        demandPool(reader, now, pool);
-        ProjectRoom.demand(reader, projectName);
+        requirePool(reader, now, pool);
+        ProjectRoom.require(reader, projectName);
         var checked = InstanceRules.forMove(reader, checks, now, project, own, pool);
         var result = now.relocated(projectName, name, checked.own(), checked.expansion());
         var batch =
@@ -197,7 +197,7 @@ public final class InstanceRelocation {
         return DeviceChecks.claimVolumes(reader, before, expansion);
     }
 
-    private static void demandPool(Reader reader, StoredInstance instance, String pool) {
+    private static void requirePool(Reader reader, StoredInstance instance, String pool) {
         if (!Instances.pools(reader, instance.member()).contains(pool)) {
             throw new ApiException(
                     400,

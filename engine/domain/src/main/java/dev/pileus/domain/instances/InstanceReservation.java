@@ -140,8 +140,8 @@ final class InstanceReservation {
                 database.decide(reader -> {
                     var owner = Projects.known(reader, project);
                     var draft = draft(reader, online, owner, wanted, target);
-                    demandFree(reader, project, draft.name());
-                    ProjectRoom.demand(reader, project);
+                    requireFree(reader, project, draft.name());
+                    ProjectRoom.require(reader, project);
                     var checked =
                             InstanceRules.forNew(reader, checks, owner, draft.name(), draft.own());
                     var expansion = checked.expansion();
@@ -155,13 +155,13 @@ final class InstanceReservation {
                                     ? preferHere(reader, online, owner, draft, wish, without)
                                     : wish;
                     var home = chooseMember(reader, online, owner, draft, wished, without);
-                    demandVolumes(home, without);
+                    requireVolumes(home, without);
                     BridgedNics.checkNew(
                             reader, project, home.id(), expansion, draft.copied().isPresent());
                     var pool = InstanceVolumes.rootPool(expansion.devices());
-                    demandPool(reader, pool, home);
+                    requirePool(reader, pool, home);
                     if (SharedPools.isShared(reader, pool)) {
-                        InstanceVolumes.demandNoOrphan(
+                        InstanceVolumes.requireNoOrphan(
                                 volumes.of(pool, StoredInstance.handle(project, draft.name())));
                     }
                     // Chooses the member that builds the instance: the one that has the files of a
@@ -229,7 +229,7 @@ final class InstanceReservation {
                 images.defaultArchitecture(reader, project));
     }
 
-    static void demandFree(Reader reader, String project, String name) {
+    static void requireFree(Reader reader, String project, String name) {
         if (Instances.find(reader, project, name).isPresent()) {
             throw new ApiException(409, "Instance \"%s\" already exists".formatted(name));
         }
@@ -280,7 +280,7 @@ final class InstanceReservation {
         }
     }
 
-    private static void demandVolumes(PlacementCandidate home, Set<Long> without) {
+    private static void requireVolumes(PlacementCandidate home, Set<Long> without) {
         if (without.contains(home.id())) {
             throw new ApiException(
                     400,
@@ -289,7 +289,7 @@ final class InstanceReservation {
         }
     }
 
-    private static void demandPool(Reader reader, String pool, PlacementCandidate home) {
+    private static void requirePool(Reader reader, String pool, PlacementCandidate home) {
         if (!Instances.pools(reader, home.id()).contains(pool)) {
             throw new ApiException(
                     400,

@@ -118,17 +118,17 @@ final class InstanceRules {
     private static CheckedInstance check(Reader reader, StoredProject project, InstanceUpdate own) {
         var profiles = profiles(reader, project, own.profiles());
         var expansion = expand(reader, own, profiles);
-        demandPossible(project, expansion);
-        SharedPools.demandRootDisks(reader, InstanceVolumes.rootPool(expansion.devices()));
+        requirePossible(project, expansion);
+        SharedPools.requireRootDisks(reader, InstanceVolumes.rootPool(expansion.devices()));
         return new CheckedInstance(project, own, profiles, expansion);
     }
 
     /// Rejects keys and devices that are invalid, unsupported or forbidden by the project.
     ///
     /// @throws ApiException 400, or 403 where the project does not allow it
-    static void demandPossible(StoredProject project, Expansion expansion) {
+    static void requirePossible(StoredProject project, Expansion expansion) {
         InstanceOptions.checkInstance(expansion.config());
-        Devices.demandSupported(expansion.devices());
+        Devices.requireSupported(expansion.devices());
         Restrictions.of(project).check(expansion.config(), expansion.devices());
     }
 
@@ -194,7 +194,7 @@ final class InstanceRules {
         private Batch replace(Reader reader, DeviceChecks devices, StoredInstance now) {
             devices.checkHere(now, expansion);
             checkChanged(reader, project, now.name(), expansion);
-            demandSameDisk(now);
+            requireSameDisk(now);
             var kept = own.withConfig(NicNames.withoutGone(own.config(), expansion.devices()));
             return Batch.builder()
                     .add(project.claimRoom())
@@ -204,7 +204,7 @@ final class InstanceRules {
         }
 
         /// Rejects a change of the root disk's pool, since an update does not move files.
-        private void demandSameDisk(StoredInstance now) {
+        private void requireSameDisk(StoredInstance now) {
             if (!InstanceVolumes.rootPool(expansion.devices())
                     .equals(InstanceVolumes.rootPool(now.expandedDevices()))) {
                 throw new ApiException(

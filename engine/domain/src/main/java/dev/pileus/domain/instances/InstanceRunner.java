@@ -124,8 +124,8 @@ public final class InstanceRunner {
         // hold physical NICs.
         plugs.forget(instance.handle());
 
-        demandAccess(instance);
-        demandAllowed(instance);
+        requireAccess(instance);
+        requireAllowed(instance);
         ImageRequirements.check(instance.expandedConfig(), containers::hasCgroupV1);
         var named = assignNicNames(instance, ContainerSpecFactory.nics(instance.expandedDevices()));
         database.read(reader -> {
@@ -160,10 +160,10 @@ public final class InstanceRunner {
 
     /// Checks with the leader that an instance on a shared pool has not been reassigned to another
     /// member, since this member's database replica may be outdated.
-    private void demandAccess(StoredInstance instance) {
+    private void requireAccess(StoredInstance instance) {
         if (volumes.of(instance).has(PoolFeature.SHARED)) {
             database.readLatest(reader -> {
-                StaleMount.demandNone(
+                StaleMount.requireNone(
                         reader, instance.member(), VolumeName.Kind.CONTAINER, instance.id());
                 return Instances.latestInAnyProject(reader, instance);
             });
@@ -171,7 +171,7 @@ public final class InstanceRunner {
     }
 
     /// Checks the project's restrictions again, since the project or a profile may have changed.
-    private void demandAllowed(StoredInstance instance) {
+    private void requireAllowed(StoredInstance instance) {
         var project = database.read(reader -> Projects.known(reader, instance.project()));
         Restrictions.of(project).check(instance.expandedConfig(), instance.expandedDevices());
     }
@@ -341,7 +341,7 @@ public final class InstanceRunner {
     void follow(Held held, StoredInstance instance) {
         quotas.apply(instance);
         if (power(instance).isUp()) {
-            demandAllowed(instance);
+            requireAllowed(instance);
             containers.limit(instance.handle(), launches.limits(instance));
             plugs.follow(assignNicNames(instance, plugs.newNics(instance)));
         }

@@ -67,7 +67,7 @@ public final class InstanceVolumes {
     /// the disk of an instance whose member was removed by force, and would be overwritten.
     ///
     /// @throws ApiException 409
-    static void demandNoOrphan(PoolVolume volume) {
+    static void requireNoOrphan(PoolVolume volume) {
         if (volume.has(PoolFeature.SHARED) && volume.exists()) {
             throw new ApiException(
                     409,

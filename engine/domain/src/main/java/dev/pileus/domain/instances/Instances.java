@@ -111,7 +111,7 @@ public final class Instances {
     /// Checks that the project allows the current caller to target a cluster member.
     ///
     /// @throws ApiException 403 if it does not
-    public static void demandTargets(StoredProject project) {
+    public static void requireTargets(StoredProject project) {
         Restrictions.of(project).checkTarget();
     }
 

@@ -140,11 +140,11 @@ public final class InstancesService {
                     edited.withConfig(
                             Restrictions.withServerKeys(
                                     NicNames.keepHostNames(edited.config(), present), present));
-            demandChangeable(now, wanted);
+            requireChangeable(now, wanted);
             if (limited) {
                 SnapshotSchedule.checkChange(present, wanted.config());
                 VolumeSizes.checkRootChange(now.expandedDevices(), wanted.devices());
-                ProjectRoom.demand(reader, now.project());
+                ProjectRoom.require(reader, now.project());
             }
             return new Decision<>(InstanceRules.forChange(reader, checks, now, wanted), now.own());
         });
@@ -161,7 +161,7 @@ public final class InstancesService {
                         .about("instances", instance.url()));
     }
 
-    private static void demandChangeable(StoredInstance now, InstanceUpdate wanted) {
+    private static void requireChangeable(StoredInstance now, InstanceUpdate wanted) {
         if (!wanted.architecture().isEmpty()
                 && !wanted.architecture().equals(now.own().architecture())) {
             throw new ApiException(400, "The architecture of an instance cannot be changed");
@@ -196,7 +196,7 @@ public final class InstancesService {
     public Operation renaming(StoredInstance instance, String name) {
         InstanceNames.check(name);
         database.read(reader -> {
-            demandFree(reader, instance.project(), name);
+            requireFree(reader, instance.project(), name);
             return name;
         });
         return operations.start(
@@ -221,10 +221,10 @@ public final class InstancesService {
         var volume = volumes.of(instance);
         var handle = StoredInstance.handle(instance.project(), name);
         database.readLatest(reader -> {
-            demandFree(reader, instance.project(), name);
+            requireFree(reader, instance.project(), name);
             return name;
         });
-        InstanceVolumes.demandNoOrphan(volume.sibling(handle));
+        InstanceVolumes.requireNoOrphan(volume.sibling(handle));
         moves.move(
                 held,
                 volume,
@@ -248,7 +248,7 @@ public final class InstancesService {
     }
 
     private static Batch renamed(Reader reader, StoredInstance instance, String name) {
-        demandFree(reader, instance.project(), name);
+        requireFree(reader, instance.project(), name);
         var now = Instances.latest(reader, instance);
         return Batch.builder()
                 .add(InstanceStatements.rename(now, name))
@@ -256,7 +256,7 @@ public final class InstancesService {
                 .build();
     }
 
-    static void demandFree(Reader reader, String project, String name) {
+    static void requireFree(Reader reader, String project, String name) {
         if (Instances.find(reader, project, name).isPresent()) {
             throw new ApiException(409, "Name \"%s\" already in use".formatted(name));
         }
@@ -266,7 +266,7 @@ public final class InstancesService {
     ///
     /// @throws ApiException 400 if it is running or `security.protection.delete` is set
     public Operation deleting(StoredInstance instance) {
-        demandDeletable(instance);
+        requireDeletable(instance);
         return operations.start(
                 BackgroundTask.of(
                                 "Deleting instance",
@@ -278,7 +278,7 @@ public final class InstancesService {
                                                             database.read(reader ->
                                                                     Instances.latest(
                                                                             reader, instance));
-                                                    demandDeletable(now);
+                                                    requireDeletable(now);
                                                     removal.remove(held, now);
                                                 }))
                         .in(instance.project())
@@ -312,7 +312,7 @@ public final class InstancesService {
         }
     }
 
-    private void demandDeletable(StoredInstance instance) {
+    private void requireDeletable(StoredInstance instance) {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance is running");
         }

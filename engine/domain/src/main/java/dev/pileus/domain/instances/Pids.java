@@ -15,7 +15,7 @@ public interface Pids {
     ///
     /// @param first the init PID that was read earlier
     /// @throws ApiException 400 if the PID has changed
-    default void demandSame(String handle, OptionalLong first) {
+    default void requireSame(String handle, OptionalLong first) {
         if (!pid(handle).equals(first)) {
             throw new ApiException(400, "Instance is not running");
         }

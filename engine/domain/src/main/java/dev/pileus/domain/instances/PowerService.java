@@ -58,14 +58,14 @@ public final class PowerService {
         }
         return switch (change.action()) {
             case "start" -> {
-                demandAtWork(instance);
+                requireAtWork(instance);
                 yield run(
                         "Starting instance",
                         instance,
                         held -> {
                             // Checks again that the member is not evacuated: an evacuation may have
                             // held the instance lock meanwhile.
-                            demandAtWork(instance);
+                            requireAtWork(instance);
                             start(held, instance);
                         });
             }
@@ -173,7 +173,7 @@ public final class PowerService {
         }
     }
 
-    private void demandAtWork(StoredInstance instance) {
+    private void requireAtWork(StoredInstance instance) {
         var evacuated =
                 database.read(MembersReader::all).stream()
                         .filter(member -> member.id() == instance.member())

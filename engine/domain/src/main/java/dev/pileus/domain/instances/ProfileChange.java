@@ -67,18 +67,18 @@ final class ProfileChange {
             shares.add(new ProjectLimits.Share(instance.name(), expansion.config()));
             roots.add(DiskLimits.Claim.root(instance.name(), expansion.devices()));
             if (ids.contains(profile)) {
-                demandPossible(project, instance, expansion);
+                requirePossible(project, instance, expansion);
             }
         });
         ProjectLimits.of(project).check(shares);
         DiskLimits.of(reader, project).checkRoots(roots);
     }
 
-    private static void demandPossible(
+    private static void requirePossible(
             StoredProject project, StoredInstance instance, Expansion expansion) {
         try {
-            InstanceRules.demandPossible(project, expansion);
-            Devices.demandDistinct(expansion.devices());
+            InstanceRules.requirePossible(project, expansion);
+            Devices.requireDistinct(expansion.devices());
         } catch (ApiException e) {
             throw new ApiException(
                     e.status(),

@@ -32,7 +32,7 @@ public final class RebuildService {
     private final KeyedLocks work;
     private final InstanceRunner power;
     private final ImageSource images;
-    private final Contents contents;
+    private final RootVolumeFiller filler;
 
     public RebuildService(
             Database database,
@@ -41,14 +41,14 @@ public final class RebuildService {
             KeyedLocks work,
             InstanceRunner power,
             ImageSource images,
-            Contents contents) {
+            RootVolumeFiller filler) {
         this.database = database;
         this.operations = operations;
         this.events = events;
         this.work = work;
         this.power = power;
         this.images = images;
-        this.contents = contents;
+        this.filler = filler;
     }
 
     /// Starts an operation that rebuilds the instance.
@@ -60,7 +60,7 @@ public final class RebuildService {
         if (!source.type().equals("image") && !source.type().equals("none")) {
             throw new ApiException(400, "Unknown source type \"%s\"".formatted(source.type()));
         }
-        demandReplaceable(instance);
+        requireReplaceable(instance);
         if (!source.isElsewhere()) {
             var _ = image(instance, source);
         }
@@ -87,38 +87,38 @@ public final class RebuildService {
     private void rebuild(Held held, StoredInstance which, InstanceSource source, Progress progress)
             throws InterruptedException {
         var instance = database.readLatest(reader -> Instances.latest(reader, which));
-        demandReplaceable(instance);
+        requireReplaceable(instance);
         var image = image(instance, source);
         var keys = keys(instance, image);
         var former = new TreeMap<>(keys);
         former.replaceAll((key, _) -> instance.ownSetting(key));
         try {
-            var use = contents.stage(instance, image, progress);
+            var use = filler.stage(instance, image, progress);
             // Stores the new image keys before committing the staged volume: if the daemon dies in
             // between, the old files are still in place.
             database.change(reader -> {
-                ProjectRoom.demand(reader, instance.project());
+                ProjectRoom.require(reader, instance.project());
                 return Batch.builder()
                         .add(InstanceStatements.set(Instances.latest(reader, instance), keys))
                         .add(use)
                         .build();
             });
-            contents.commit(held, instance);
+            filler.commit(held, instance);
         } catch (RuntimeException | InterruptedException e) {
             try {
-                contents.discard(instance);
+                filler.discard(instance);
                 set(instance, former);
             } catch (RuntimeException uncertain) {
                 e.addSuppressed(uncertain);
             }
             throw e;
         }
-        contents.swap(instance);
+        filler.swap(instance);
         events.publish(
                 LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
     }
 
-    private void demandReplaceable(StoredInstance instance) {
+    private void requireReplaceable(StoredInstance instance) {
         if (!instance.whole()) {
             throw new ApiException(400, "The instance is not complete");
         }

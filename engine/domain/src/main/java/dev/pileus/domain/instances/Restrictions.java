@@ -96,7 +96,7 @@ public final class Restrictions {
         switch (keys.getOrDefault("type", "")) {
             case "disk" -> {
                 if (!keys.getOrDefault("pool", "").isEmpty()) {
-                    project.demandPool(keys.getOrDefault("pool", ""));
+                    project.requirePool(keys.getOrDefault("pool", ""));
                 }
                 if (!InstanceVolumes.isRoot(keys)) {
                     checkDisk(name, keys);
@@ -162,7 +162,7 @@ public final class Restrictions {
         }
         var network = keys.getOrDefault("network", keys.getOrDefault("parent", ""));
         if (!network.isEmpty()) {
-            project.demandNetwork(network);
+            project.requireNetwork(network);
         }
         switch (word("devices.nic", MANAGED)) {
             case BLOCK -> throw refused(name, "Network devices are forbidden");

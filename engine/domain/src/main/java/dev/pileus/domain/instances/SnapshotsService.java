@@ -131,8 +131,8 @@ public final class SnapshotsService {
     private Operation taking(StoredInstance instance, String name, NewSnapshot wanted) {
         InstanceNames.checkSnapshot(name);
         database.read(reader -> {
-            demandFree(reader, instance, name);
-            ProjectRoom.demand(reader, instance.project());
+            requireFree(reader, instance, name);
+            ProjectRoom.require(reader, instance.project());
             return name;
         });
         return run(
@@ -153,7 +153,7 @@ public final class SnapshotsService {
         // Checks the name again: another snapshot may have taken it during the wait for the
         // instance lock.
         database.read(reader -> {
-            demandFree(reader, instance, name);
+            requireFree(reader, instance, name);
             return name;
         });
         var volume = volumes.whole(instance);
@@ -172,7 +172,7 @@ public final class SnapshotsService {
                                 .orElse(InstanceSnapshot.NEVER)
                         : wanted.expiresAt();
         database.change(reader -> {
-            demandFree(reader, instance, name);
+            requireFree(reader, instance, name);
             return InstanceStatements.snapshot(
                     instance.id(), name, Instances.latest(reader, instance).own(), now, end);
         });
@@ -213,7 +213,7 @@ public final class SnapshotsService {
     public Operation renaming(StoredInstance instance, String name, String newName) {
         InstanceNames.checkSnapshot(newName);
         database.read(reader -> {
-            demandFree(reader, instance, newName);
+            requireFree(reader, instance, newName);
             return known(reader, instance, name);
         });
         return run(
@@ -232,7 +232,7 @@ public final class SnapshotsService {
                 name,
                 newName,
                 reader -> {
-                    demandFree(reader, instance, newName);
+                    requireFree(reader, instance, newName);
                     return InstanceStatements.renameSnapshot(
                             known(reader, instance, name), newName);
                 },
@@ -379,7 +379,7 @@ public final class SnapshotsService {
                 .orElseThrow(() -> new ApiException(404, "Instance snapshot not found"));
     }
 
-    private static void demandFree(Reader reader, StoredInstance instance, String name) {
+    private static void requireFree(Reader reader, StoredInstance instance, String name) {
         if (SnapshotsRepository.find(reader, instance, name).isPresent()) {
             throw new ApiException(
                     409, "Snapshot \"%s/%s\" already exists".formatted(instance.name(), name));

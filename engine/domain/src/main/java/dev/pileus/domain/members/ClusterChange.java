@@ -49,13 +49,13 @@ public sealed interface ClusterChange {
             throw refused("\"enabled\" is required: whether this server shall be clustered");
         }
         if (!enabled) {
-            demand(
+            require(
                     wanted.serverName().isEmpty(),
                     "ServerName must be empty when disabling clustering");
             return new Disable();
         }
-        demand(!wanted.serverName().isEmpty(), "ServerName is required when enabling clustering");
-        demand(!wanted.serverName().startsWith("@"), "ServerName may not start with \"@\"");
+        require(!wanted.serverName().isEmpty(), "ServerName is required when enabling clustering");
+        require(!wanted.serverName().startsWith("@"), "ServerName may not start with \"@\"");
         MemberNames.check(wanted.serverName());
         return wanted.clusterAddress().isEmpty()
                 ? new Bootstrap(wanted.serverName())
@@ -63,17 +63,17 @@ public sealed interface ClusterChange {
     }
 
     private static Join join(ClusterPut wanted) {
-        demand(
+        require(
                 !wanted.clusterCertificate().isEmpty(),
                 "No target cluster member certificate provided");
-        demand(!wanted.serverAddress().isEmpty(), "No server address provided for this member");
+        require(!wanted.serverAddress().isEmpty(), "No server address provided for this member");
         var address =
                 ListenAddress.parse(wanted.serverAddress())
                         .orElseThrow(() ->
                                 refused(
                                         "Invalid server address \"%s\""
                                                 .formatted(wanted.serverAddress())));
-        demand(
+        require(
                 !address.isWildcard(),
                 "Invalid server address \"%s\": Wildcard addresses aren't allowed"
                         .formatted(wanted.serverAddress()));
@@ -86,7 +86,7 @@ public sealed interface ClusterChange {
                 wanted.memberConfig());
     }
 
-    private static void demand(boolean fine, String complaint) {
+    private static void require(boolean fine, String complaint) {
         if (!fine) {
             throw refused(complaint);
         }

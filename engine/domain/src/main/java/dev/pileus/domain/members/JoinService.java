@@ -202,7 +202,7 @@ public final class JoinService {
             throw new ApiException(400, "This server is not clustered");
         }
         MemberNames.check(request.name());
-        demandSameVersion(request);
+        requireSameVersion(request);
         var name = trust.nameOf(reader, fingerprint).orElse("");
         if (!name.equals(request.name())) {
             throw new ApiException(
@@ -214,13 +214,13 @@ public final class JoinService {
             var leftover =
                     member.phase() == MemberPhase.PENDING && member.name().equals(request.name());
             if (!leftover) {
-                member.demandOther(request.name(), request.address());
+                member.requireOther(request.name(), request.address());
             }
         }
         hooks.forEach(owner -> owner.check(reader, request.memberConfig()));
     }
 
-    private void demandSameVersion(JoinRequest request) {
+    private void requireSameVersion(JoinRequest request) {
         if (request.schema() != release.version().schema()) {
             throw new ApiException(
                     400,

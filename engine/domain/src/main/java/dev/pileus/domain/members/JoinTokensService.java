@@ -89,7 +89,7 @@ public final class JoinTokensService {
         var token = draft(name, fingerprint);
         var replaced =
                 database.decide(reader -> {
-                    demandFree(reader, name);
+                    requireFree(reader, name);
                     var old = openFor(reader, name);
                     return new Decision<>(
                             Batch.builder().add(end(old)).add(tokens.store(token)).build(), old);
@@ -125,7 +125,7 @@ public final class JoinTokensService {
         }
         MembersRepository.all(reader).stream()
                 .filter(member -> member.phase() != MemberPhase.PENDING)
-                .forEach(member -> member.demandOther(newcomer.name(), newcomer.address()));
+                .forEach(member -> member.requireOther(newcomer.name(), newcomer.address()));
         return tokens.update(open.with(HOLDER, newcomer.fingerprint()));
     }
 
@@ -234,7 +234,7 @@ public final class JoinTokensService {
         return Instant.parse(token.text(EXPIRES_AT)).isBefore(time.instant());
     }
 
-    private static void demandFree(Reader reader, String name) {
+    private static void requireFree(Reader reader, String name) {
         if (MembersRepository.find(reader, name).isPresent()) {
             throw new ApiException(409, "The cluster already has a member with name: " + name);
         }

@@ -52,7 +52,7 @@ public record Member(
     /// Checks that a joining server differs from this member in both name and address.
     ///
     /// @throws ApiException 409 if either is the same
-    void demandOther(String newName, String newAddress) {
+    void requireOther(String newName, String newAddress) {
         if (name.equals(newName)) {
             throw new ApiException(409, "The cluster already has a member with name: " + newName);
         }

@@ -111,8 +111,8 @@ public final class RemovalService {
         }
         var member = MembersReader.known(reader, name);
         if (!force) {
-            demandEmpty(reader, member);
-            demandOutOfCeph(member);
+            requireEmpty(reader, member);
+            requireOutOfCeph(member);
         }
         if (MembersRepository.accepted(reader).size() == 1) {
             throw new ApiException(400, "Member is the only member in the cluster");
@@ -120,7 +120,7 @@ public final class RemovalService {
         return member;
     }
 
-    private static void demandOutOfCeph(Member member) {
+    private static void requireOutOfCeph(Member member) {
         if (member.hasManagedCeph()) {
             throw new ApiException(
                     400,
@@ -130,7 +130,7 @@ public final class RemovalService {
         }
     }
 
-    private void demandEmpty(Reader reader, Member member) {
+    private void requireEmpty(Reader reader, Member member) {
         for (var owner : hooks) {
             owner.remains(reader, member.id())
                     .ifPresent(what -> {

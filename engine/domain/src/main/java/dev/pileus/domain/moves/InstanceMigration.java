@@ -124,7 +124,7 @@ public final class InstanceMigration {
                 progress,
                 () -> {
                     shutdown.run();
-                    demandDown(instance);
+                    requireDown(instance);
                 });
     }
 
@@ -143,12 +143,12 @@ public final class InstanceMigration {
             Map<String, String> keys,
             TransferProgress progress)
             throws InterruptedException {
-        demandDown(instance);
+        requireDown(instance);
         migrate(held, instance, target, phase, keys, progress, () -> {});
         clearSource(instance.id());
     }
 
-    private void demandDown(StoredInstance instance) {
+    private void requireDown(StoredInstance instance) {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance must be stopped to be moved statelessly");
         }
@@ -230,7 +230,7 @@ public final class InstanceMigration {
     private void announce(StoredInstance instance, InstanceCopy copy) {
         database.change(reader -> {
             present(reader, instance);
-            demandPool(reader, copy);
+            requirePool(reader, copy);
             return CopiesRepository.insert(copy);
         });
     }
@@ -242,7 +242,7 @@ public final class InstanceMigration {
                 .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
-    private static void demandPool(Reader reader, InstanceCopy copy) {
+    private static void requirePool(Reader reader, InstanceCopy copy) {
         if (!Instances.pools(reader, copy.member()).contains(copy.pool())) {
             throw new ApiException(
                     400,
@@ -260,8 +260,8 @@ public final class InstanceMigration {
         try {
             database.change(reader -> {
                 var now = present(reader, instance);
-                demandExpected(reader, copy);
-                demandPhase(reader, target, phase);
+                requireExpected(reader, copy);
+                requirePhase(reader, target, phase);
                 var batch =
                         Batch.builder()
                                 .add(CopiesRepository.accept(copy))
@@ -285,7 +285,7 @@ public final class InstanceMigration {
                 .isPresent();
     }
 
-    private static void demandExpected(Reader reader, InstanceCopy copy) {
+    private static void requireExpected(Reader reader, InstanceCopy copy) {
         if (CopiesRepository.find(reader, copy.attempt(), copy.member())
                 .filter(InstanceCopy::arriving)
                 .isEmpty()) {
@@ -293,7 +293,7 @@ public final class InstanceMigration {
         }
     }
 
-    private static void demandPhase(Reader reader, Member target, MemberPhase phase) {
+    private static void requirePhase(Reader reader, Member target, MemberPhase phase) {
         if (MembersReader.all(reader).stream()
                 .noneMatch(member -> member.id() == target.id() && member.phase() == phase)) {
             throw new ApiException(403, "Cluster member is evacuated");

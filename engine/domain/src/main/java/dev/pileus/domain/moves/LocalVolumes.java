@@ -18,7 +18,7 @@ final class LocalVolumes {
     /// Checks that the target member has every custom volume that the instance requires.
     ///
     /// @throws ApiException 400 if one is missing
-    static void demandOn(Reader reader, StoredInstance instance, Member home) {
+    static void requireOn(Reader reader, StoredInstance instance, Member home) {
         var owner = Projects.owner(reader, instance.project(), Feature.STORAGE_VOLUMES).name();
         new TreeMap<>(instance.expandedDevices())
                 .forEach((name, keys) -> {

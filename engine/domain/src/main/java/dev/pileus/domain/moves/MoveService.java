@@ -87,9 +87,9 @@ public final class MoveService implements InstanceDelivery {
     /// @throws ApiException 400 if the instance is up and no `refresh` allows its restart, or if
     ///   the move is not supported; also any placement error
     public Operation moving(StoredInstance instance, InstancePost wanted, String target) {
-        demandPossible(wanted, target);
+        requirePossible(wanted, target);
         if (!wanted.refresh()) {
-            demandDown(instance, wanted.live());
+            requireDown(instance, wanted.live());
         }
         var wish = PlacementTarget.of(target);
         var staying = target.isEmpty() || target.equals(here.name());
@@ -112,12 +112,12 @@ public final class MoveService implements InstanceDelivery {
             throw new ApiException(400, "Snapshots move with their instance: delete them first");
         }
         if (staying && !planned.project().equals(instance.project())) {
-            demandAllowedHere(planned);
+            requireAllowedHere(planned);
         }
         var home = staying ? Optional.<Member>empty() : Optional.of(home(planned, wish));
         home.ifPresent(member ->
                 database.read(reader -> {
-                    LocalVolumes.demandOn(reader, planned, member);
+                    LocalVolumes.requireOn(reader, planned, member);
                     return member;
                 }));
         return operations.start(
@@ -145,7 +145,7 @@ public final class MoveService implements InstanceDelivery {
                         .about("instances", instance.url()));
     }
 
-    private void demandPossible(InstancePost wanted, String target) {
+    private void requirePossible(InstancePost wanted, String target) {
         if (wanted.refresh() && wanted.live()) {
             throw new ApiException(400, "A move with refresh must be stateless");
         }
@@ -160,7 +160,7 @@ public final class MoveService implements InstanceDelivery {
     }
 
     /// Rejects a project whose cluster groups do not include this member.
-    private void demandAllowedHere(StoredInstance planned) {
+    private void requireAllowedHere(StoredInstance planned) {
         database.readLatest(reader -> {
             var allowed = PlacementService.allowedGroups(Projects.known(reader, planned.project()));
             if (here.isClustered()
@@ -178,7 +178,7 @@ public final class MoveService implements InstanceDelivery {
         });
     }
 
-    private void demandDown(StoredInstance instance, boolean live) {
+    private void requireDown(StoredInstance instance, boolean live) {
         if (power.power(instance).isUp()) {
             throw new ApiException(
                     400,
@@ -194,7 +194,7 @@ public final class MoveService implements InstanceDelivery {
         var chosen =
                 database.readLatest(reader -> {
                     var project = Projects.known(reader, instance.project());
-                    Instances.demandTargets(project);
+                    Instances.requireTargets(project);
                     return placement.choose(
                             reader,
                             online,
@@ -214,7 +214,7 @@ public final class MoveService implements InstanceDelivery {
         var candidates =
                 database.readLatest(reader -> {
                     var project = Projects.known(reader, instance.project());
-                    Instances.demandTargets(project);
+                    Instances.requireTargets(project);
                     return placement.offer(
                             reader,
                             online,
@@ -270,7 +270,7 @@ public final class MoveService implements InstanceDelivery {
         var before = latest(instance);
         // Checks again that the instance is stopped: it may have been started during the wait for
         // its lock.
-        demandDown(before, wanted.live());
+        requireDown(before, wanted.live());
         if (!before.whole() || !before.project().equals(instance.project())) {
             throw new ApiException(404, "Instance not found");
         }

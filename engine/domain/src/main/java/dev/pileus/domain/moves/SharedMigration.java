@@ -51,7 +51,7 @@ public final class SharedMigration {
             peers.ask(target, new ReleaseStale());
         }
         database.readLatest(reader -> {
-            StaleMount.demandNone(
+            StaleMount.requireNone(
                     reader, instance.member(), VolumeName.Kind.CONTAINER, instance.id());
             return reassign(reader, instance, target.id(), phase, keys);
         });
@@ -118,7 +118,7 @@ public final class SharedMigration {
         if (MembersReader.known(reader, target).phase() != phase) {
             throw new ApiException(403, "Cluster member is evacuated");
         }
-        StaleMount.demandNone(reader, target, VolumeName.Kind.CONTAINER, instance.id());
+        StaleMount.requireNone(reader, target, VolumeName.Kind.CONTAINER, instance.id());
         return Batch.builder()
                 .add(
                         phase == MemberPhase.CREATED

@@ -98,7 +98,7 @@ public final class FanKeys {
     /// Rejects an overlay that overlaps that of another fan, since their routes would collide.
     ///
     /// @param present the network's stored keys; empty for a new network
-    static void demandFreeOverlay(
+    static void requireFreeOverlay(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
         var overlay = Fan.overlayOf(wanted);
         if (!Fan.isFan(wanted) || !Prefix.isValid(overlay)) {

@@ -15,7 +15,8 @@ final class ForwardChecks {
 
     /// Rejects a listen address that another forward on the member already uses, or that lies in
     /// the subnet of another network.
-    static void demandFree(Reader reader, Definition network, long member, NetworkForward forward) {
+    static void requireFree(
+            Reader reader, Definition network, long member, NetworkForward forward) {
         var listen = ForwardRules.listenAddress(forward);
         var family = ForwardRules.familyOf(listen);
         if (ForwardsRepository.listens(reader, member, forward.listenAddress())
@@ -31,7 +32,7 @@ final class ForwardChecks {
     /// Rejects forward rules that capture the traffic for a member's cluster address and port. On
     /// that member they would block connections from the other members, and on any other member the
     /// connections to it.
-    static void demandMembersReachable(Reader reader, List<ForwardRule> rules) {
+    static void requireMembersReachable(Reader reader, List<ForwardRule> rules) {
         for (var member : MembersReader.all(reader)) {
             var colon = member.address().lastIndexOf(':');
             if (colon < 0) {
@@ -58,7 +59,7 @@ final class ForwardChecks {
     }
 
     /// Rejects a new network configuration that would make an existing forward invalid.
-    static void demandKept(NetworkForward forward, Map<String, String> config) {
+    static void requireKept(NetworkForward forward, Map<String, String> config) {
         try {
             ForwardRules.of(forward, config);
         } catch (ApiException e) {

@@ -88,7 +88,7 @@ public final class ForwardsService {
                 throw new ApiException(409, "A forward for that listen address already exists");
             }
             check(reader, network, wanted);
-            ForwardChecks.demandFree(reader, network, self.id(), wanted);
+            ForwardChecks.requireFree(reader, network, self.id(), wanted);
             return ForwardsRepository.insert(network, self.id(), wanted);
         });
         apply(
@@ -143,7 +143,7 @@ public final class ForwardsService {
     }
 
     private static void check(Reader reader, Definition network, NetworkForward wanted) {
-        ForwardChecks.demandMembersReachable(reader, ForwardRules.of(wanted, network.config()));
+        ForwardChecks.requireMembersReachable(reader, ForwardRules.of(wanted, network.config()));
     }
 
     /// Applies the stored forwards to the host.

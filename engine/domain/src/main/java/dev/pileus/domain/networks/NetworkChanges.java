@@ -52,7 +52,7 @@ final class NetworkChanges {
                 value.equals(BridgeAddresses.AUTO)
                         ? network.config().getOrDefault(key, value)
                         : value);
-        forwards.forEach(forward -> ForwardChecks.demandKept(forward, config));
+        forwards.forEach(forward -> ForwardChecks.requireKept(forward, config));
     }
 
     /// Asks a member whether its host can provide the network with the changed member-specific

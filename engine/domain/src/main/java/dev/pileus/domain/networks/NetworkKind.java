@@ -70,7 +70,7 @@ final class NetworkKind implements DefinitionKind {
     }
 
     @Override
-    public Batch demandRoom(Reader reader, Scope scope) {
+    public Batch requireRoom(Reader reader, Scope scope) {
         var project = Projects.known(reader, scope.projectName());
         new ProjectNetworks().checkOneMore(reader, project);
         return project.claimRoom();
@@ -112,7 +112,7 @@ final class NetworkKind implements DefinitionKind {
     @Override
     public Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
-        FanKeys.demandFreeOverlay(reader, present, wanted);
+        FanKeys.requireFreeOverlay(reader, present, wanted);
         var config = new TreeMap<>(FanKeys.complete(setup, present, wanted));
         for (var family : BridgeAddresses.Family.values()) {
             var key = family.key("address");

@@ -84,7 +84,7 @@ public final class OperationsService implements AutoCloseable {
             throw new ApiException(503, "This server is shutting down");
         }
         var caller = Caller.current();
-        caller.filter(one -> !one.isUnrestricted()).ifPresent(this::demandRoom);
+        caller.filter(one -> !one.isUnrestricted()).ifPresent(this::requireRoom);
         var run =
                 new RunningTask(
                         ids.get().toString(), task, caller, here.name(), time, this::publish);
@@ -102,7 +102,7 @@ public final class OperationsService implements AutoCloseable {
     }
 
     /// Limits a caller's operations, since each waiting one keeps its request body in memory.
-    private void demandRoom(Caller caller) {
+    private void requireRoom(Caller caller) {
         var running =
                 runs.all().stream().filter(run -> run.isRunning() && run.isBy(caller)).count();
         if (running >= GUESTS_TASKS) {

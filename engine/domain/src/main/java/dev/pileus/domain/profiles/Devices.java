@@ -66,7 +66,7 @@ public final class Devices {
         if (complaint.isPresent()) {
             throw new ApiException(400, complaint.get());
         }
-        demandDistinct(devices);
+        requireDistinct(devices);
         new TreeMap<>(devices)
                 .forEach((name, keys) -> {
                     try {
@@ -83,7 +83,7 @@ public final class Devices {
     /// Rejects two disks with the same path, and two NICs with the same interface name.
     ///
     /// @throws ApiException 400
-    public static void demandDistinct(Map<String, Map<String, String>> devices) {
+    public static void requireDistinct(Map<String, Map<String, String>> devices) {
         var paths = new HashSet<String>();
         var interfaces = new HashSet<String>();
         new TreeMap<>(devices)
@@ -106,12 +106,12 @@ public final class Devices {
     }
 
     private void check(Reader reader, String project, String name, Map<String, String> keys) {
-        Urls.demandShort(name);
+        Urls.requireShort(name);
         var type = keys.get("type");
         if (type == null) {
             throw unloadable(name, "Missing device type in config");
         }
-        demandOneLine(name, keys);
+        requireOneLine(name, keys);
         var options = options(name, type);
         switch (type) {
             case "disk" -> checkDisk(reader, keys);
@@ -119,18 +119,18 @@ public final class Devices {
             case "proxy" -> ProxyDevice.of(name, keys);
             default -> {}
         }
-        demandKnown(options, keys);
+        requireKnown(options, keys);
     }
 
     /// Rejects device types and keys that this server cannot provide to a container. Stored devices
     /// may have them, since earlier versions accepted more.
     ///
     /// @throws ApiException 400
-    public static void demandSupported(Map<String, Map<String, String>> devices) {
+    public static void requireSupported(Map<String, Map<String, String>> devices) {
         new TreeMap<>(devices)
                 .forEach((name, keys) -> {
-                    demandOneLine(name, keys);
-                    demandKnown(options(name, keys.getOrDefault("type", "")), keys);
+                    requireOneLine(name, keys);
+                    requireKnown(options(name, keys.getOrDefault("type", "")), keys);
                 });
     }
 
@@ -143,7 +143,7 @@ public final class Devices {
                 .orElseThrow(() -> unloadable(name, "Unsupported device type"));
     }
 
-    private static void demandKnown(Options options, Map<String, String> keys) {
+    private static void requireKnown(Options options, Map<String, String> keys) {
         for (var key : new TreeMap<>(keys).keySet()) {
             if (options.lacks(key)) {
                 throw new ApiException(
@@ -157,7 +157,7 @@ public final class Devices {
 
     /// Rejects control characters, since names and values are written to liblxc configuration
     /// files.
-    private static void demandOneLine(String name, Map<String, String> keys) {
+    private static void requireOneLine(String name, Map<String, String> keys) {
         Stream.concat(Stream.of(name), keys.values().stream())
                 .filter(text -> text.chars().anyMatch(Character::isISOControl))
                 .findFirst()

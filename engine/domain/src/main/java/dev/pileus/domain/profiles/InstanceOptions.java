@@ -218,7 +218,7 @@ public final class InstanceOptions {
     /// @throws ApiException 400
     public static void checkInstance(Map<String, String> config) {
         var settings = new TreeMap<>(config);
-        demandStartable(settings);
+        requireStartable(settings);
         settings.keySet().removeIf(key -> key.startsWith(VOLATILE) || key.startsWith(IMAGE));
         checkProfile(settings);
     }
@@ -232,7 +232,7 @@ public final class InstanceOptions {
     }
 
     /// Rejects invalid interface names in volatile keys, and an environment that is too large.
-    private static void demandStartable(Map<String, String> config) {
+    private static void requireStartable(Map<String, String> config) {
         var environment = 0;
         for (var entry : config.entrySet()) {
             var key = entry.getKey();

@@ -88,8 +88,8 @@ public final class ProfilesService {
                 database.decide(reader -> {
                     var owner = owner(reader, project);
                     devices.check(reader, owner.name(), content.config(), content.devices());
-                    demandRoom(reader, owner, wanted.name(), content);
-                    demandFree(reader, owner, wanted.name());
+                    requireRoom(reader, owner, wanted.name(), content);
+                    requireFree(reader, owner, wanted.name());
                     return new Decision<>(
                             ProfilesRepository.insert(owner.name(), wanted.name(), content),
                             owner.name());
@@ -110,8 +110,8 @@ public final class ProfilesService {
                     SnapshotSchedule.checkChange(profile.writable().config(), content.config());
                     VolumeSizes.checkRootChange(profile.devices(), content.devices());
                     devices.check(reader, owner.name(), content.config(), content.devices());
-                    demandRoots(reader, profile, content);
-                    demandRoom(reader, owner, name, content);
+                    requireRoots(reader, profile, content);
+                    requireRoom(reader, owner, name, content);
                     var claims = use.checkChange(reader, profile.id(), content);
                     return new Decision<>(
                             Batch.builder()
@@ -124,7 +124,7 @@ public final class ProfilesService {
     }
 
     /// Rejects changing the type, path or pool of a root disk on which an instance relies.
-    private void demandRoots(Reader reader, StoredProfile profile, ProfileUpdate wanted) {
+    private void requireRoots(Reader reader, StoredProfile profile, ProfileUpdate wanted) {
         profile.writable()
                 .devices()
                 .forEach((name, keys) -> {
@@ -155,7 +155,7 @@ public final class ProfilesService {
                         throw new ApiException(403, "The \"default\" profile cannot be renamed");
                     }
                     checkName(newName);
-                    demandFree(reader, owner, newName);
+                    requireFree(reader, owner, newName);
                     return new Decision<>(
                             ProfilesRepository.rename(profile, newName), owner.name());
                 });
@@ -206,7 +206,7 @@ public final class ProfilesService {
                 .orElseThrow(() -> new ApiException(404, "Profile not found"));
     }
 
-    private static void demandFree(Reader reader, StoredProject owner, String name) {
+    private static void requireFree(Reader reader, StoredProject owner, String name) {
         if (ProfilesRepository.find(reader, owner.id(), name).isPresent()) {
             throw new ApiException(409, "Profile \"%s\" already exists".formatted(name));
         }
@@ -214,9 +214,9 @@ public final class ProfilesService {
 
     /// Limits the total size of profiles: every member stores them and reads them for each
     /// instance.
-    private static void demandRoom(
+    private static void requireRoom(
             Reader reader, StoredProject owner, String name, ProfileUpdate content) {
-        ProjectRoom.demand(reader, owner.name());
+        ProjectRoom.require(reader, owner.name());
         var size =
                 content.config().entrySet().stream()
                         .mapToLong(entry -> entry.getKey().length() + entry.getValue().length())
@@ -233,7 +233,7 @@ public final class ProfilesService {
         if (name.isEmpty()) {
             throw new ApiException(400, "No name provided");
         }
-        Urls.demandShort(name);
+        Urls.requireShort(name);
         if (name.contains("/")) {
             throw new ApiException(400, "Profile names may not contain slashes");
         }

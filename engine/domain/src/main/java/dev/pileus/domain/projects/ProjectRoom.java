@@ -58,7 +58,7 @@ public final class ProjectRoom {
     ///
     /// @param project the project that owns the objects
     /// @throws ApiException 400 if it holds more than 8 MiB
-    public static void demand(Reader reader, String project) {
+    public static void require(Reader reader, String project) {
         if (Caller.current().map(Caller::isUnrestricted).orElse(true)) {
             return;
         }

@@ -71,7 +71,7 @@ public final class ProjectsService {
         database.change(reader -> {
             checkGroups(reader, config);
             checkPools(reader, Map.of(), config);
-            demandFree(reader, wanted.name());
+            requireFree(reader, wanted.name());
             return Batch.builder()
                     .add(ProjectsRepository.insert(wanted.name(), wanted.description(), config))
                     .add(furnish(wanted.name(), config))
@@ -128,7 +128,7 @@ public final class ProjectsService {
             throw new ApiException(403, "The 'default' project cannot be renamed");
         }
         ProjectNames.check(newName);
-        demandFree(reader, newName);
+        requireFree(reader, newName);
         if (!isEmpty(reader, project)) {
             throw new ApiException(400, "Only empty projects can be renamed");
         }
@@ -254,7 +254,7 @@ public final class ProjectsService {
         });
     }
 
-    private static void demandFree(Reader reader, String name) {
+    private static void requireFree(Reader reader, String name) {
         if (Projects.find(reader, name).isPresent()) {
             throw new ApiException(409, "A project named \"%s\" already exists".formatted(name));
         }
@@ -270,7 +270,7 @@ public final class ProjectsService {
             if (name.isEmpty()) {
                 throw new ApiException(400, "No name provided");
             }
-            Urls.demandShort(name);
+            Urls.requireShort(name);
             refuseIf(name.contains("/"), "Project names may not contain slashes");
             refuseIf(name.chars().anyMatch(c -> c <= ' '), "Project names may not contain spaces");
             refuseIf(name.contains("_"), "Project names may not contain underscores");

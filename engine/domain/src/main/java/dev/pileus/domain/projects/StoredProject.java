@@ -42,28 +42,28 @@ public record StoredProject(
     /// Refuses a storage pool that is not among those that the project is limited to.
     ///
     /// @throws ApiException 403
-    public void demandPool(String pool) {
-        demand(allowsPool(pool), "storage pool", pool);
+    public void requirePool(String pool) {
+        require(allowsPool(pool), "storage pool", pool);
     }
 
     /// Refuses a network that is not among those that the project is limited to.
     ///
     /// @throws ApiException 403
-    public void demandNetwork(String network) {
-        demand(allowsNetwork(network), "network", network);
+    public void requireNetwork(String network) {
+        require(allowsNetwork(network), "network", network);
     }
 
     /// Rejects an image server that `restricted.images.servers` does not allow.
     ///
     /// @param url of the server
     /// @throws ApiException 403
-    public void demandImageServer(String url) {
+    public void requireImageServer(String url) {
         var host =
                 url.toLowerCase(Locale.ROOT).replaceFirst("^https://", "").replaceFirst("/.*", "");
-        demand(isListed("restricted.images.servers", host), "image server", host);
+        require(isListed("restricted.images.servers", host), "image server", host);
     }
 
-    private void demand(boolean allowed, String kind, String wanted) {
+    private void require(boolean allowed, String kind, String wanted) {
         if (!allowed) {
             throw new ApiException(
                     403,

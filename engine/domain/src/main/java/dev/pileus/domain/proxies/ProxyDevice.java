@@ -51,7 +51,7 @@ public record ProxyDevice(
         }
         var listen = address(keys, "listen");
         var connect = address(keys, "connect");
-        demandMatching(listen, connect);
+        requireMatching(listen, connect);
         if (!(listen instanceof ProxyAddress.SocketPath)
                 && Stream.of("uid", "gid", "mode").anyMatch(keys::containsKey)) {
             throw new ApiException(
@@ -73,7 +73,7 @@ public record ProxyDevice(
                 name, listen, connect, !value(keys, "bind", "host", BIND).equals("host"), access);
     }
 
-    private static void demandMatching(ProxyAddress listen, ProxyAddress connect) {
+    private static void requireMatching(ProxyAddress listen, ProxyAddress connect) {
         if (listen.isUdp() != connect.isUdp()) {
             throw new ApiException(
                     400,

@@ -66,7 +66,7 @@ public final class ProjectPurge {
     ///   with its instances or volumes does not answer; nothing has been deleted in these cases
     public void delete(String project) {
         var holders = database.readLatest(reader -> otherHolders(reader, project));
-        holders.forEach(member -> demandReady(member, project));
+        holders.forEach(member -> requireReady(member, project));
         holders.forEach(member -> peers.ask(member, new Delete(project, Stage.INSTANCES)));
         deleteLocally(project, Stage.INSTANCES);
         deleteProfiles(project);
@@ -95,7 +95,7 @@ public final class ProjectPurge {
                 .toList();
     }
 
-    private void demandReady(Member member, String project) {
+    private void requireReady(Member member, String project) {
         try {
             peers.ask(member, new Delete(project, Stage.CHECK));
         } catch (ApiException e) {

@@ -93,7 +93,7 @@ final class PoolKind implements DefinitionKind {
         if (name.isEmpty()) {
             throw new ApiException(400, "No name provided");
         }
-        Urls.demandShort(name);
+        Urls.requireShort(name);
         if (name.contains("/")) {
             throw new ApiException(400, "Storage pool names may not contain slashes");
         }

@@ -33,7 +33,7 @@ public final class SharedPools {
     /// Checks that a pool can hold root disks, if it exists.
     ///
     /// @throws ApiException 400 if it cannot
-    public static void demandRootDisks(Reader reader, String pool) {
+    public static void requireRootDisks(Reader reader, String pool) {
         if (!features(reader, pool).contains(PoolFeature.INSTANCES)) {
             throw new ApiException(
                     400,

@@ -47,7 +47,7 @@ public record StaleMount(
     /// Checks that a member has no stale mount of an instance's or a custom volume's files.
     ///
     /// @throws ApiException 409 if it has one
-    public static void demandNone(Reader reader, long member, VolumeName.Kind kind, long owner) {
+    public static void requireNone(Reader reader, long member, VolumeName.Kind kind, long owner) {
         for (var mount : on(reader, member)) {
             if (mount.isOf(kind, owner)) {
                 throw new ApiException(

@@ -207,7 +207,7 @@ public final class StoragePoolsService implements LocalPools {
                 .forEach(pool -> {
                     var usage =
                             kind.driver(pool.type()).features().contains(PoolFeature.SHARED)
-                                    ? PromptAnswer.of(() -> usageOf(pool))
+                                    ? TimedQuery.of(() -> usageOf(pool))
                                     : Optional.of(usageOf(pool));
                     usage.ifPresent(known -> usages.put(pool.name(), known));
                 });

@@ -97,9 +97,9 @@ public final class CustomVolumeRefresh {
             return Optional.empty();
         }
         return database.readLatest(reader -> {
-            Projects.known(reader, project).demandPool(pool);
+            Projects.known(reader, project).requirePool(pool);
             var owner = Volumes.owner(reader, project);
-            ProjectRoom.demand(reader, owner);
+            ProjectRoom.require(reader, owner);
             return Volumes.on(reader, here.id(), pool, owner, wanted.name())
                     .filter(StoredVolume::whole);
         });
@@ -107,13 +107,13 @@ public final class CustomVolumeRefresh {
 
     private Operation refreshing(StoredVolume volume, String project, NewVolume.Source wanted) {
         if (!wanted.project().isEmpty()) {
-            Caller.demandUse(wanted.project());
+            Caller.requireUse(wanted.project());
         }
         var source = copying.source(project, wanted);
         if (source.id() == volume.id()) {
             throw new ApiException(400, "A storage volume cannot be refreshed from itself");
         }
-        demandUnused(volume);
+        requireUnused(volume);
         return operations.start(
                 BackgroundTask.of(
                                 "Copying storage volume",
@@ -140,12 +140,12 @@ public final class CustomVolumeRefresh {
             Restrictions.of(database.readLatest(reader -> Projects.known(reader, project)))
                     .checkSnapshots();
         }
-        demandUnused(volume);
+        requireUnused(volume);
         procedure.fromOutside(
                 volume.id(), rows, excludeOlder, source.within(places.settings(volume)));
     }
 
-    private void demandUnused(StoredVolume volume) {
+    private void requireUnused(StoredVolume volume) {
         if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
             throw new ApiException(400, "Cannot refresh a custom volume that instances use");
         }
@@ -215,7 +215,7 @@ public final class CustomVolumeRefresh {
 
         @Override
         public void confirm() {
-            demandUnused(volume);
+            requireUnused(volume);
         }
 
         @Override

@@ -116,15 +116,15 @@ public final class IncompleteVolumes {
         return database.readLatest(reader -> VolumesService.again(reader, draft));
     }
 
-    static StoredVolume demandRoom(Reader reader, StoredVolume draft) {
-        VolumesService.demandFree(reader, draft);
-        ProjectRoom.demand(reader, draft.project());
+    static StoredVolume requireRoom(Reader reader, StoredVolume draft) {
+        VolumesService.requireFree(reader, draft);
+        ProjectRoom.require(reader, draft.project());
         return draft;
     }
 
     StoredVolume draft(Reader reader, String pool, String project, NewVolume wanted) {
-        Volumes.demandPool(reader, pool);
-        Projects.known(reader, project).demandPool(pool);
+        Volumes.requirePool(reader, pool);
+        Projects.known(reader, project).requirePool(pool);
         return unfilled(
                 pool,
                 Volumes.owner(reader, project),

@@ -63,7 +63,7 @@ public final class VolumeCopying {
     public Operation copy(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         if (!wanted.source().project().isEmpty()) {
-            Caller.demandUse(wanted.source().project());
+            Caller.requireUse(wanted.source().project());
         }
         var source = source(project, wanted.source());
 
@@ -79,7 +79,7 @@ public final class VolumeCopying {
                         reader -> {
                             var draft = incomplete.draft(reader, pool, project, wanted);
                             var all = snapshot.isEmpty() && !wanted.source().volumeOnly();
-                            return IncompleteVolumes.demandRoom(
+                            return IncompleteVolumes.requireRoom(
                                     reader, all ? draft.with(unfinished(source)) : draft);
                         },
                         source.config());
@@ -185,7 +185,7 @@ public final class VolumeCopying {
         var name = wanted.name().split("/", 2)[0];
         var source =
                 database.readLatest(reader -> {
-                    Projects.known(reader, project).demandPool(wanted.pool());
+                    Projects.known(reader, project).requirePool(wanted.pool());
                     var owner = Volumes.owner(reader, inProject);
                     // Ignores the request's source `location` on a standalone server: there is only
                     // one member, and clients may name it in several ways, such as `none`.

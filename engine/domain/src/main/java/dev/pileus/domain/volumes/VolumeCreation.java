@@ -34,7 +34,7 @@ public final class VolumeCreation {
         var volume =
                 incomplete.insert(
                         reader ->
-                                IncompleteVolumes.demandRoom(
+                                IncompleteVolumes.requireRoom(
                                         reader, incomplete.draft(reader, pool, project, wanted)),
                         Map.of());
         incomplete.fill(volume, _ -> places.of(volume).create(places.settings(volume)));
@@ -59,7 +59,7 @@ public final class VolumeCreation {
                             if (!rows.isEmpty()) {
                                 Restrictions.of(Projects.known(reader, project)).checkSnapshots();
                             }
-                            return IncompleteVolumes.demandRoom(
+                            return IncompleteVolumes.requireRoom(
                                     reader,
                                     incomplete.draft(reader, pool, project, wanted).with(rows));
                         },

@@ -86,7 +86,7 @@ public final class VolumeCustody {
                         fenceOthers(Volumes.heldBy(here.id(), now));
                     }
                     database.read(reader -> {
-                        StaleMount.demandNone(reader, here.id(), VolumeName.Kind.CUSTOM, now.id());
+                        StaleMount.requireNone(reader, here.id(), VolumeName.Kind.CUSTOM, now.id());
                         return now;
                     });
                     finishRestore(now);

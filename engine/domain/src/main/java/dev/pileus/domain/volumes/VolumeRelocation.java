@@ -52,16 +52,16 @@ public final class VolumeRelocation {
     public Operation move(String project, StoredVolume which, VolumePost wanted) {
         VolumeRules.checkName(wanted.name());
         if (!wanted.project().isEmpty()) {
-            Caller.demandUse(wanted.project());
+            Caller.requireUse(wanted.project());
         }
         // a placeholder row reserves the target name against concurrent creation
         var reserved =
                 incomplete.insert(
                         reader -> {
                             var found = moved(reader, which, wanted);
-                            Projects.known(reader, project).demandPool(found.pool());
+                            Projects.known(reader, project).requirePool(found.pool());
                             if (!wanted.project().isEmpty()) {
-                                Projects.known(reader, wanted.project()).demandPool(found.pool());
+                                Projects.known(reader, wanted.project()).requirePool(found.pool());
                             }
                             return incomplete.unfilled(
                                     found.pool(),
@@ -99,12 +99,12 @@ public final class VolumeRelocation {
                         ? volume.project()
                         : Volumes.owner(reader, wanted.project());
         if (!project.equals(volume.project())) {
-            Caller.demandUse(project);
+            Caller.requireUse(project);
         }
         var pool = wanted.pool().isEmpty() ? volume.pool() : wanted.pool();
-        Volumes.demandPool(reader, pool);
+        Volumes.requirePool(reader, pool);
         var moved = volume.at(pool, project, wanted.name());
-        VolumesService.demandFree(reader, moved);
+        VolumesService.requireFree(reader, moved);
         return moved;
     }
 

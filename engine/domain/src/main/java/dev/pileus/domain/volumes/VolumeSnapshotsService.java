@@ -91,9 +91,9 @@ public final class VolumeSnapshotsService {
         var snapshot =
                 database.decide(reader -> {
                     var volume = VolumesService.again(reader, which);
-                    demandFree(volume, name);
+                    requireFree(volume, name);
                     Restrictions.of(Projects.known(reader, volume.project())).checkSnapshots();
-                    ProjectRoom.demand(reader, volume.project());
+                    ProjectRoom.require(reader, volume.project());
                     var draft =
                             new StoredVolumeSnapshot(
                                     0,
@@ -201,7 +201,7 @@ public final class VolumeSnapshotsService {
     /// @throws ApiException 404 if there is no such snapshot, 409 if the new name is taken
     public Operation rename(StoredVolume which, String name, String newName) {
         VolumeRules.checkName(newName);
-        demandFree(which, newName);
+        requireFree(which, newName);
         known(which, name);
         return begin(
                 "Renaming storage volume snapshot",
@@ -216,7 +216,7 @@ public final class VolumeSnapshotsService {
                             newName,
                             reader -> {
                                 var volume = VolumesService.again(reader, now);
-                                demandFree(volume, newName);
+                                requireFree(volume, newName);
                                 return VolumesRepository.rename(known(volume, name), newName);
                             },
                             reader ->
@@ -256,11 +256,11 @@ public final class VolumeSnapshotsService {
 
     private void restoreAlone(StoredVolume volume, String name) throws InterruptedException {
         var snapshot = known(volume, name);
-        demandNoInstance(volume);
+        requireNoInstance(volume);
         var incoming = places.incoming(volume);
         incoming.createFrom(places.of(volume), snapshot.name(), VolumeSettings.DEFAULT);
         VolumeMoves.commitRestore(
-                incoming, places.restored(volume), () -> demandNoInstance(volume));
+                incoming, places.restored(volume), () -> requireNoInstance(volume));
         places.of(volume).replaceWith(places.restored(volume));
         events.publish(
                 LifecycleEvent.of("storage-volume-restored", volume.url(here.isClustered()))
@@ -268,7 +268,7 @@ public final class VolumeSnapshotsService {
                         .with("snapshot", name));
     }
 
-    private void demandNoInstance(StoredVolume volume) {
+    private void requireNoInstance(StoredVolume volume) {
         if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
             throw new ApiException(400, "Cannot restore a custom volume that instances use");
         }
@@ -301,7 +301,7 @@ public final class VolumeSnapshotsService {
         void run(Held held, StoredVolume now) throws InterruptedException;
     }
 
-    private static void demandFree(StoredVolume volume, String name) {
+    private static void requireFree(StoredVolume volume, String name) {
         if (present(volume, name).isPresent()) {
             throw new ApiException(409, "Snapshot \"%s\" already in use".formatted(name));
         }

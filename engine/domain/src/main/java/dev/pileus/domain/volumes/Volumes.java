@@ -75,7 +75,7 @@ public final class Volumes {
     /// @throws ApiException 404 if there is none, 400 if several match or it is still being created
     static StoredVolume known(
             Reader reader, String pool, String owner, String name, String target) {
-        demandPool(reader, pool);
+        requirePool(reader, pool);
         var found =
                 named(reader, pool, owner, name).stream()
                         .filter(volume ->
@@ -96,7 +96,7 @@ public final class Volumes {
         return volume;
     }
 
-    static void demandPool(Reader reader, String pool) {
+    static void requirePool(Reader reader, String pool) {
         if (reader.select("SELECT id FROM storage_pools WHERE name = ?", pool).isEmpty()) {
             throw new ApiException(404, "Storage pool not found");
         }

@@ -60,7 +60,7 @@ public final class VolumesService {
     /// @param target a member's name; empty for all members
     public List<StorageVolume> list(String pool, String project, String target) {
         return database.read(reader -> {
-            Volumes.demandPool(reader, pool);
+            Volumes.requirePool(reader, pool);
             var owner = Volumes.owner(reader, project);
             return VolumeLists.of(
                     reader,
@@ -74,7 +74,7 @@ public final class VolumesService {
     /// Returns the volumes of a pool in all projects.
     public List<StorageVolume> listAll(String pool, String target) {
         return database.read(reader -> {
-            Volumes.demandPool(reader, pool);
+            Volumes.requirePool(reader, pool);
             return VolumeLists.of(reader, pool, target, volume -> true, instance -> true);
         });
     }
@@ -185,7 +185,7 @@ public final class VolumesService {
         VolumeRules.check(volume.name(), after.config());
         SnapshotSchedule.checkChange(volume.config(), after.config());
         VolumeSizes.checkChange("size", volume.config(), after.config());
-        ProjectRoom.demand(reader, volume.project());
+        ProjectRoom.require(reader, volume.project());
         return new Change(
                 volume,
                 after,
@@ -232,7 +232,7 @@ public final class VolumesService {
     private void renameAlone(Held held, StoredVolume which, String newName) {
         var wanted = which.at(which.pool(), which.project(), newName);
         database.readLatest(reader -> {
-            demandFree(reader, wanted);
+            requireFree(reader, wanted);
             return unused(reader, which);
         });
         moves.move(
@@ -241,7 +241,7 @@ public final class VolumesService {
                 places.of(wanted),
                 reader -> {
                     var volume = unused(reader, which);
-                    demandFree(reader, wanted);
+                    requireFree(reader, wanted);
                     return VolumesRepository.move(volume, wanted);
                 },
                 reader -> VolumesRepository.move(latest(reader, which), which));
@@ -263,7 +263,7 @@ public final class VolumesService {
         publish("storage-volume-deleted", gone);
     }
 
-    static void demandFree(Reader reader, StoredVolume wanted) {
+    static void requireFree(Reader reader, StoredVolume wanted) {
         if (Volumes.on(reader, wanted.member(), wanted.pool(), wanted.project(), wanted.name())
                 .isPresent()) {
             throw new ApiException(409, "Volume by that name already exists");

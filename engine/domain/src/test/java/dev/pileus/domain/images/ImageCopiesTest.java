@@ -84,8 +84,8 @@ class ImageCopiesTest {
         var first = cluster.one(holders.getFirst()).files.files(FINGERPRINT).getFirst();
         Files.writeString(first.path(), "damaged");
 
-        cluster.one("m4").copies.demandHere(FINGERPRINT);
-        cluster.one("m4").copies.demandHere(FINGERPRINT);
+        cluster.one("m4").copies.requireHere(FINGERPRINT);
+        cluster.one("m4").copies.requireHere(FINGERPRINT);
 
         var file = cluster.one("m4").files.files(FINGERPRINT).getFirst();
         assertThat(file.path()).hasContent("hello");
@@ -113,8 +113,8 @@ class ImageCopiesTest {
         assertRefused(
                 404,
                 "Image \"" + FINGERPRINT + "\" lies on no member that can be reached",
-                () -> cluster.one("m4").copies.demandHere(FINGERPRINT));
-        assertRefused(404, "Image not found", () -> cluster.one("m4").copies.demandHere("ffff"));
+                () -> cluster.one("m4").copies.requireHere(FINGERPRINT));
+        assertRefused(404, "Image not found", () -> cluster.one("m4").copies.requireHere("ffff"));
     }
 
     @Test

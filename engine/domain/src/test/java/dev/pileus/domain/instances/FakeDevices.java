@@ -22,7 +22,7 @@ final class FakeDevices implements LiveDevices {
 
     @Override
     public void mount(String handle, ContainerSpec.Mount mount) {
-        demandPossible(mount.target());
+        requirePossible(mount.target());
         done.add("mount " + mount.target());
     }
 
@@ -33,7 +33,7 @@ final class FakeDevices implements LiveDevices {
 
     @Override
     public void connect(String handle, ContainerSpec.Nic nic) {
-        demandPossible(nic.name());
+        requirePossible(nic.name());
         done.add("connect " + nic.name() + " " + nic.hostName());
     }
 
@@ -44,7 +44,7 @@ final class FakeDevices implements LiveDevices {
 
     @Override
     public void openProxy(String handle, ProxyDevice proxy) {
-        demandPossible(proxy.name());
+        requirePossible(proxy.name());
         proxies.add(proxy.name());
     }
 
@@ -58,7 +58,7 @@ final class FakeDevices implements LiveDevices {
         proxies.clear();
     }
 
-    private void demandPossible(String what) {
+    private void requirePossible(String what) {
         if (refused.contains(what)) {
             throw new ApiException(500, "no " + what);
         }

@@ -122,7 +122,7 @@ class InstancesTest {
     }
 
     @Test
-    void demandsARootDisk() {
+    void requiresARootDisk() {
         assertRefused(
                 400,
                 "Failed creating instance record: Failed initializing instance: Failed getting root disk: No root device could be found",

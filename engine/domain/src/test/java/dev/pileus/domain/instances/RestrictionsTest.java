@@ -32,7 +32,7 @@ class RestrictionsTest {
     }
 
     @Test
-    void demandsIdsOfTheirOwnWhereTheProjectDoes() {
+    void requiresIdsOfTheirOwnWhereTheProjectDoes() {
         var isolated = Map.of("containers.privilege", "isolated");
         var key = "security.idmap.isolated";
         var why = text(key, "Non-isolated containers are forbidden");

@@ -170,7 +170,7 @@ final class TestServer implements AutoCloseable {
                                 new Random(1)),
                         new OneImage(),
                         checks,
-                        new Contents(database, new OneImage(), unpacked, volumes, folders),
+                        new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders),
                         operations,
                         power,
                         work,
@@ -185,7 +185,7 @@ final class TestServer implements AutoCloseable {
                         work,
                         runner,
                         new OneImage(),
-                        new Contents(database, new OneImage(), unpacked, volumes, folders));
+                        new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders));
         keeper =
                 new InstanceSupervisor(
                         database,

@@ -103,7 +103,7 @@ class FanRepositoryTest {
 
     private void checkOverlay(Map<String, String> present, String overlay) {
         database.change(reader -> {
-            FanKeys.demandFreeOverlay(
+            FanKeys.requireFreeOverlay(
                     reader, present, Map.of(Fan.MODE, "fan", Fan.OVERLAY, overlay));
             return Batch.empty();
         });

@@ -58,13 +58,13 @@ public final class FakeSharedPool {
         @Override
         public Path mount(VolumeName volume) {
             if (!isMounted(volume)) {
-                demandFree(volume);
+                requireFree(volume);
                 mounts.put(new Mount(member, volume), true);
             }
             return path(volume);
         }
 
-        private void demandFree(VolumeName volume) {
+        private void requireFree(VolumeName volume) {
             if (!features.contains(PoolFeature.MULTI_MOUNT) && !writers(volume).isEmpty()) {
                 throw new ApiException(500, volume.name() + " is mounted on " + writers(volume));
             }
@@ -78,14 +78,14 @@ public final class FakeSharedPool {
         @Override
         public void rename(VolumeName from, VolumeName to) {
             unmount(from);
-            demandFree(from);
+            requireFree(from);
             super.rename(from, to);
         }
 
         @Override
         public void delete(VolumeName volume) {
             unmount(volume);
-            demandFree(volume);
+            requireFree(volume);
             super.delete(volume);
         }
 

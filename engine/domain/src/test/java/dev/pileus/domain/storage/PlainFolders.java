@@ -1,7 +1,7 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.Contents;
+import dev.pileus.domain.instances.RootVolumeFiller;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +16,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /// Folders of plain files.
-public class PlainFolders implements Contents.RootFolders {
+public class PlainFolders implements RootVolumeFiller.RootFolders {
     public void make(Path folder) {
         delete(folder);
         attempt(() -> Files.createDirectories(folder));

@@ -55,7 +55,7 @@ public final class ArchiveFolder implements Archives {
 
     private static List<String> compressor(String algorithm) {
         var compression = Compression.named(algorithm);
-        compression.demandProgram("backup");
+        compression.requireProgram("backup");
         return compression
                 .packer(algorithm)
                 .map(line -> List.of(line.split(" ", -1)))

@@ -91,7 +91,7 @@ final class TarballWriter implements ArchiveWriter {
         command.add(".");
         try (var tar = HostPipe.from(command)) {
             copyWithoutEnd(tar.output());
-            tar.demandSuccess(500);
+            tar.requireSuccess(500);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -178,7 +178,7 @@ final class TarballWriter implements ArchiveWriter {
             if (problem != null) {
                 throw problem;
             }
-            program.demandSuccess(500);
+            program.requireSuccess(500);
         }
 
         /// Kills the compression program, and waits until nothing more is written to the backup's

@@ -76,7 +76,7 @@ final class UploadedTarball implements UploadedArchive {
         if (found == Compression.SQUASHFS) {
             throw noTarball();
         }
-        found.demandProgram("backup");
+        found.requireProgram("backup");
         return found;
     }
 

@@ -36,7 +36,7 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
     /// users, which may be mounted into the container, grant it only the permissions for "other".
     ///
     /// @param right permission bits: 4 to read, 2 to write, 1 to search
-    void demand(Descriptor file, int right) throws IOException {
+    void require(Descriptor file, int right) throws IOException {
         var status = FileStatus.of(file);
         if ((status.mode() & right) != right && !knows(status)) {
             throw new ErrnoException("open", ErrnoException.EACCES);
@@ -57,12 +57,12 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
 
     @Override
     public void enter(Descriptor directory) throws IOException {
-        demand(directory, PASS);
+        require(directory, PASS);
     }
 
     @Override
     public void change(Descriptor directory) throws IOException {
-        demand(directory, Inode.WRITE);
+        require(directory, Inode.WRITE);
     }
 
     long user(long inside) {

@@ -63,7 +63,7 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         var writing =
                 wanted.contains(StandardOpenOption.WRITE)
                         || wanted.contains(StandardOpenOption.APPEND);
-        owners.demand(
+        owners.require(
                 found,
                 (writing ? WRITE : 0) | (wanted.contains(StandardOpenOption.READ) ? READ : 0));
         try (var same = found.withoutLease(writing)) {

@@ -56,7 +56,7 @@ final class RootedTree implements FileTree {
     public List<String> names(String path) {
         return translatingErrors(() -> {
             try (var inode = find(path, true)) {
-                owners.demand(inode.found(), Inode.READ);
+                owners.require(inode.found(), Inode.READ);
                 return RootDirectory.names(inode.found()).stream().sorted().toList();
             }
         });

@@ -62,7 +62,7 @@ public final class SocketFiles {
     public SocketChannel connect(SocketPath path) throws IOException {
         try (var tree = open();
                 var socket = tree.find(path.path(), true)) {
-            owners.demand(socket, Inode.WRITE);
+            owners.require(socket, Inode.WRITE);
             return SocketChannel.open(UnixDomainSocketAddress.of(socket.path()));
         }
     }
@@ -80,7 +80,7 @@ public final class SocketFiles {
             removeStale(tree, path);
             channel.bind(UnixDomainSocketAddress.of(directory.path().resolve(path.name())));
             try (var socket = tree.find(path.path(), false)) {
-                demandSocket(socket);
+                requireSocket(socket);
                 owners.own(socket);
                 RootDirectory.own(socket, uid, gid);
                 Files.setAttribute(socket.path(), "unix:mode", access.mode());
@@ -106,8 +106,8 @@ public final class SocketFiles {
 
     private void removeStale(RootDirectory tree, SocketPath path) throws IOException {
         try (var socket = tree.find(path.path(), false)) {
-            demandSocket(socket);
-            owners.demand(socket, Inode.WRITE);
+            requireSocket(socket);
+            owners.require(socket, Inode.WRITE);
             SocketChannel.open(UnixDomainSocketAddress.of(socket.path())).close();
             throw new IOException("another program listens there");
         } catch (ConnectException e) {
@@ -119,7 +119,7 @@ public final class SocketFiles {
         }
     }
 
-    private static void demandSocket(Descriptor file) throws IOException {
+    private static void requireSocket(Descriptor file) throws IOException {
         if (!FileStatus.of(file).isSocket()) {
             throw new IOException("the path exists and is no socket");
         }

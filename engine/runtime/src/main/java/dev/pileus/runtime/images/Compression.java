@@ -115,14 +115,14 @@ public enum Compression {
     }
 
     /// Fails with 400 if the host lacks the program for this format.
-    void demandProgram() {
-        demandProgram("image");
+    void requireProgram() {
+        requireProgram("image");
     }
 
     /// Fails with 400 if the host lacks the program for this format.
     ///
     /// @param noun what the message calls the file
-    public void demandProgram(String noun) {
+    public void requireProgram(String noun) {
         if (!program.isEmpty() && HostProgram.find(program).isEmpty()) {
             throw new ApiException(
                     400,

@@ -26,7 +26,7 @@ final class Packing {
     static void unified(Path folder, ImageManifest manifest, String algorithm, ImageUpload upload) {
         var compression = Compression.named(algorithm);
         var packer = compression.packer(algorithm);
-        compression.demandProgram();
+        compression.requireProgram();
         try {
             Files.writeString(
                     upload.folder().resolve(Manifests.FILE),

@@ -146,7 +146,7 @@ public final class TarCheck {
     ///
     /// @throws ApiException 400 with the reason for the rejection
     static Content of(Path file, Compression compression) {
-        compression.demandProgram();
+        compression.requireProgram();
         try {
             var told =
                     SeparateJvm.run(
@@ -197,7 +197,7 @@ public final class TarCheck {
             try (var tool = HostPipe.from(file, compression.unpacker())) {
                 read(tool.output());
                 try {
-                    tool.demandSuccess(400);
+                    tool.requireSuccess(400);
                 } catch (ApiException e) {
                     throw new IOException(e.text(), e);
                 }
@@ -220,7 +220,7 @@ public final class TarCheck {
                             (int) found.group(2).chars().filter(one -> one == '/').count());
                 }
             }
-            tool.demandSuccess(400);
+            tool.requireSuccess(400);
         }
     }
 
@@ -307,21 +307,21 @@ public final class TarCheck {
         var names = names(entry.getName());
         count(entry.getSize(), names.size());
         if (names.isEmpty()) {
-            demand(entry.isDirectory(), entry);
+            require(entry.isDirectory(), entry);
             return;
         }
         top.add(names.getFirst());
-        demand(isOrdinary(entry), entry);
+        require(isOrdinary(entry), entry);
         // Rejects the header GNU.sparse.name on anything but a regular file: GNU tar would take the
         // entry's name from it.
-        demand(
+        require(
                 entry.getLinkFlag() == TarConstants.LF_NORMAL
                         || !entry.getExtraPaxHeaders().containsKey(SPARSE_NAME),
                 entry);
         var below = new StringBuilder();
         for (var name : names.subList(0, names.size() - 1)) {
             below.append('/').append(name);
-            demand(!links.contains(below.toString()), entry);
+            require(!links.contains(below.toString()), entry);
         }
         var path = below.append('/').append(names.getLast()).toString();
         // Records the path as a symbolic link, also if it is a hard link to one.
@@ -342,10 +342,10 @@ public final class TarCheck {
         }
         var below = new StringBuilder();
         for (var name : names(entry.getLinkName())) {
-            demand(!links.contains(below.toString()), entry);
+            require(!links.contains(below.toString()), entry);
             below.append('/').append(name);
         }
-        demand(!below.isEmpty(), entry);
+        require(!below.isEmpty(), entry);
         return below.toString();
     }
 
@@ -376,7 +376,7 @@ public final class TarCheck {
         return names;
     }
 
-    private void demand(boolean fine, TarArchiveEntry entry) {
+    private void require(boolean fine, TarArchiveEntry entry) {
         if (!fine) {
             throw hostile(entry.getName());
         }

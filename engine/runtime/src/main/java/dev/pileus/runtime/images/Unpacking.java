@@ -40,7 +40,7 @@ public final class Unpacking {
     /// Unpacks a unified image: one tarball with the metadata and the root file system.
     static void unified(Path file, Path folder) {
         untar(file, Compression.of(file), folder);
-        demandRootfs(folder);
+        requireRootfs(folder);
     }
 
     /// Unpacks a split image: the metadata in one file, the root file system in another.
@@ -52,7 +52,7 @@ public final class Unpacking {
         }
         var compression = Compression.of(rootfs);
         if (compression == Compression.SQUASHFS) {
-            compression.demandProgram();
+            compression.requireProgram();
             run(
                     List.of(
                             "unsquashfs",
@@ -70,7 +70,7 @@ public final class Unpacking {
             }
             untar(rootfs, compression, inside);
         }
-        demandRootfs(folder);
+        requireRootfs(folder);
     }
 
     /// Unpacks an uncompressed tarball while it is written.
@@ -87,10 +87,10 @@ public final class Unpacking {
             } catch (IOException e) {
                 // Throws tar's own error if it has failed, since that says more than the broken
                 // pipe.
-                tar.demandSuccess(500, INCOMPLETE);
+                tar.requireSuccess(500, INCOMPLETE);
                 throw e;
             }
-            tar.demandSuccess(500, INCOMPLETE);
+            tar.requireSuccess(500, INCOMPLETE);
         }
     }
 
@@ -101,7 +101,7 @@ public final class Unpacking {
     }
 
     private static void untar(Path file, Compression compression, Path folder) {
-        compression.demandProgram();
+        compression.requireProgram();
         var command = command(file.toString(), folder);
         compression.tarOption().ifPresent(command::add);
         run(command);
@@ -127,7 +127,7 @@ public final class Unpacking {
         HostPipe.runTolerating(command, INCOMPLETE, HARMLESS.asMatchPredicate());
     }
 
-    private static void demandRootfs(Path folder) {
+    private static void requireRootfs(Path folder) {
         if (!Files.isDirectory(folder.resolve(ROOTFS), LinkOption.NOFOLLOW_LINKS)) {
             throw new ApiException(400, "The image has no root file system");
         }

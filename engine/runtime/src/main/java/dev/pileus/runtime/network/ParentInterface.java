@@ -43,7 +43,7 @@ public final class ParentInterface {
     }
 
     /// Rejects an interface that is not named, is missing, or is the loopback.
-    public NetworkState demandPresent() {
+    public NetworkState requirePresent() {
         if (name.isEmpty()) {
             throw refused("option \"parent\" is required");
         }
@@ -57,16 +57,16 @@ public final class ParentInterface {
     }
 
     /// Rejects an interface that is a port of a bridge or bond.
-    public void demandNoMaster() {
+    public void requireNoMaster() {
         master().ifPresent(master -> {
             throw refused("interface \"%s\" is a port of \"%s\"".formatted(name, master));
         });
     }
 
     /// Rejects an interface that the host uses, since taking it would cut those connections.
-    public void demandUnused() {
+    public void requireUnused() {
         List<String> addresses =
-                demandPresent().addresses().stream()
+                requirePresent().addresses().stream()
                         .filter(address -> !address.scope().equals("link"))
                         .map(NetworkState.Address::address)
                         .toList();
@@ -75,7 +75,7 @@ public final class ParentInterface {
                     "interface \"%s\" has addresses (%s), which would stop working; use one without, or a macvlan network"
                             .formatted(name, String.join(", ", addresses)));
         }
-        demandNoMaster();
+        requireNoMaster();
     }
 
     /// Brings the interface up if it is down.

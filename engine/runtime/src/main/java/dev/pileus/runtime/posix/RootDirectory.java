@@ -164,7 +164,7 @@ public final class RootDirectory implements AutoCloseable {
     private void remove(String path, int flags) throws IOException {
         try (var place = place(path);
                 var arena = Arena.ofConfined()) {
-            demandMovable(place);
+            requireMovable(place);
             Libc.UNLINKAT.call(place.parent.number(), arena.allocateFrom(place.name), flags);
         }
     }
@@ -178,8 +178,8 @@ public final class RootDirectory implements AutoCloseable {
         try (var before = place(from);
                 var after = place(to);
                 var arena = Arena.ofConfined()) {
-            demandMovable(before);
-            demandMovable(after);
+            requireMovable(before);
+            requireMovable(after);
             Libc.RENAMEAT2.call(
                     before.parent.number(),
                     arena.allocateFrom(before.name),
@@ -192,7 +192,7 @@ public final class RootDirectory implements AutoCloseable {
     /// Checks that an entry may be renamed or removed. In a sticky directory, such as `/tmp`, that
     /// requires ownership. Mount points fail with `EBUSY`: the kernel protects them only within
     /// their own mount namespace, and would unmount them for a call from the daemon's.
-    private void demandMovable(Place place) throws IOException {
+    private void requireMovable(Place place) throws IOException {
         long resolve = IN_ROOT | NO_MAGIC_LINKS | NO_XDEV;
         try (var entry = open(place.parent.number(), place.name, O_PATH | O_NOFOLLOW, 0, resolve)) {
             if (guard != null && FileStatus.of(place.parent).isSticky()) {

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.Contents.RootFolders;
+import dev.pileus.domain.instances.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
@@ -71,7 +71,7 @@ public final class DirFolders implements RootFolders {
         }
         try (var source = LinkFreeDirectory.at(from)) {
             makeParent(to);
-            demandDone(
+            requireDone(
                     "copy",
                     from,
                     HostProgram.of(
@@ -219,7 +219,7 @@ public final class DirFolders implements RootFolders {
                 ended = removal(folder);
             }
             if (!isSetAside(folder)) {
-                demandDone("delete", folder, ended);
+                requireDone("delete", folder, ended);
             } else if (!ended.well() && LEFT.add(folder)) {
                 LOG.warn(
                         "Cannot delete {}: {}",
@@ -299,7 +299,7 @@ public final class DirFolders implements RootFolders {
         return Files.exists(folder, LinkOption.NOFOLLOW_LINKS);
     }
 
-    private static void demandDone(String what, Path folder, HostProgram.Ended ended) {
+    private static void requireDone(String what, Path folder, HostProgram.Ended ended) {
         if (!ended.well()) {
             throw refusal(what, folder, ended.errors().strip());
         }

@@ -75,7 +75,7 @@ public final class PoolDevice {
     ///
     /// @param config the pool's keys; with `source.wipe` the signatures are erased
     /// @throws ApiException 400 if the device holds data and may not be wiped, 500 if it is in use
-    public static void demandEmpty(Path device, Map<String, String> config) {
+    public static void requireEmpty(Path device, Map<String, String> config) {
         var found =
                 WIPEFS.run("--noheadings", "--output", "TYPE", "--", device.toString())
                         .lines()

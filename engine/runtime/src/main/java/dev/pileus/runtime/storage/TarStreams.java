@@ -59,7 +59,7 @@ public final class TarStreams {
     private static void fill(Path folder, InputStream stream) throws IOException {
         try (var tar = Tar.filling(folder)) {
             var whole = pump(stream, tar.input());
-            tar.demandSuccess(500);
+            tar.requireSuccess(500);
             if (!whole) {
                 throw broken("it ended early, or was damaged");
             }
@@ -173,7 +173,7 @@ public final class TarStreams {
 
         private InputStream end() throws IOException {
             try {
-                tar.demandSuccess(500);
+                tar.requireSuccess(500);
             } catch (ApiException e) {
                 throw new IOException(e.text(), e);
             }

@@ -37,7 +37,7 @@ class SharedDriversTest {
                                     features.contains(PoolFeature.SHARED)
                                             && !features.contains(PoolFeature.MULTI_MOUNT));
                     assertThat(
-                                    catchThrowable(() -> SharedPools.demandRootDisks(reader, name))
+                                    catchThrowable(() -> SharedPools.requireRootDisks(reader, name))
                                             == null)
                             .as(name)
                             .isEqualTo(features.contains(PoolFeature.INSTANCES));

@@ -78,7 +78,7 @@ public final class CertificateRollout {
 
     private void rollOut(ClientIdentity identity, ClusterCertificateUpdate wanted) {
         var all = members.members();
-        all.forEach(this::demandOnline);
+        all.forEach(this::requireOnline);
         for (var phase : Phase.values()) {
             var step = new Step(phase, identity.fingerprint().hex(), wanted);
             for (var member : all) {
@@ -106,7 +106,7 @@ public final class CertificateRollout {
 
     /// Fails with 400 if a member is offline, before any certificate is changed. Also probes the
     /// member, to catch a recent outage.
-    private void demandOnline(Member member) {
+    private void requireOnline(Member member) {
         if (!members.isOnline(member) || !(isHere(member) || client.answers(member))) {
             throw new ApiException(
                     400,
@@ -121,13 +121,13 @@ public final class CertificateRollout {
 
     private static ClientIdentity checked(ClusterCertificateUpdate wanted) {
         var pem = new IdentityPem(wanted.clusterCertificate(), wanted.clusterCertificateKey());
-        demand(pem::chain, "Certificate must be base64 encoded PEM certificate");
-        demand(pem::privateKey, "Private key must be base64 encoded PEM key");
-        demand(pem::identity, "tls: private key does not match public key");
+        require(pem::chain, "Certificate must be base64 encoded PEM certificate");
+        require(pem::privateKey, "Private key must be base64 encoded PEM key");
+        require(pem::identity, "tls: private key does not match public key");
         return pem.identity();
     }
 
-    private static void demand(Runnable check, String complaint) {
+    private static void require(Runnable check, String complaint) {
         try {
             check.run();
         } catch (IllegalArgumentException e) {

@@ -80,7 +80,7 @@ public final class ClusterMembership {
     ///
     /// @throws ApiException 400 if the server is already clustered or has no non-wildcard address
     public Operation bootstrap(String name) {
-        demandStandalone();
+        requireStandalone();
         var address = ownAddress();
         return operations.start(
                 BackgroundTask.of(
@@ -93,8 +93,8 @@ public final class ClusterMembership {
     /// @throws ApiException 400 if the server is already clustered or `cluster.https_address` is
     ///   set to another address
     public Operation join(ClusterChange.Join join) {
-        demandStandalone();
-        demandCovered(join.address());
+        requireStandalone();
+        requireCovered(join.address());
         return operations.start(
                 BackgroundTask.of("Joining cluster", progress -> alone(() -> enter(join))));
     }
@@ -121,7 +121,7 @@ public final class ClusterMembership {
     }
 
     private void bootstrap(String name, ListenAddress address, Progress progress) {
-        demandStandalone();
+        requireStandalone();
         var identity = newIdentity.get();
         peers.identity().save(identity);
         endpoints.listen(address);
@@ -134,7 +134,7 @@ public final class ClusterMembership {
     }
 
     private void enter(ClusterChange.Join join) {
-        demandStandalone();
+        requireStandalone();
         var request =
                 new JoinRequest(
                         join.name(),
@@ -152,7 +152,7 @@ public final class ClusterMembership {
                         "cluster-member-added", Urls.of("cluster", "members", join.name())));
     }
 
-    private void demandStandalone() {
+    private void requireStandalone() {
         if (peers.here().isClustered()) {
             throw new ApiException(400, "This server is already clustered");
         }
@@ -174,7 +174,7 @@ public final class ClusterMembership {
                                         .formatted(text)));
     }
 
-    private void demandCovered(ListenAddress address) {
+    private void requireCovered(ListenAddress address) {
         var listening = endpoints.clusterAddress();
         if (!listening.isEmpty() && !ListenAddress.isSame(listening, address.text())) {
             throw new ApiException(

@@ -59,9 +59,9 @@ public final class GatedRoutes {
 
     private void check(String route) {
         if (route.equals("GET /internal/ready")) {
-            gate.demandNotWaiting();
+            gate.requireNotWaiting();
         } else {
-            gate.demandOpen();
+            gate.requireOpen();
         }
     }
 

@@ -98,7 +98,7 @@ public final class UpgradeGate implements AutoCloseable {
     /// @throws ApiException 503 with the reason if it may not serve
     /// @throws DatabaseException if this member is a spare, without a replica, and cannot read the
     ///   schema
-    public void demandOpen() {
+    public void requireOpen() {
         if (!open) {
             update();
             refuseIfWaiting();
@@ -106,8 +106,8 @@ public final class UpgradeGate implements AutoCloseable {
     }
 
     /// Throws a 503 error if this member is known to be waiting for a schema upgrade. Unlike
-    /// [#demandOpen], it needs no database: a spare that cannot reach the database passes.
-    void demandNotWaiting() {
+    /// [#requireOpen], it needs no database: a spare that cannot reach the database passes.
+    void requireNotWaiting() {
         try {
             if (!open) {
                 var _ = read.await(FIRST_READ.toMillis(), TimeUnit.MILLISECONDS);

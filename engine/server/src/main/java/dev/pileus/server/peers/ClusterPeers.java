@@ -47,7 +47,7 @@ public final class ClusterPeers implements AutoCloseable {
         this.identity = new ClusterIdentity(stateDirectory);
         var folders = new DatabaseFolders(databaseDirectory);
         recoverInterruptedJoinOrLeave(folders);
-        demandIdentity(stateDirectory);
+        requireIdentity(stateDirectory);
         this.book = new MemberAddresses(local.holders(), local.edited());
         this.tls = new MemberTls(own, identity.load().orElse(own).fingerprint());
         this.databases = new DatabaseOpener(folders, local, book, tls, random);
@@ -67,7 +67,7 @@ public final class ClusterPeers implements AutoCloseable {
         } else if (folders.isLeavingUnfinished()) {
             folders.deleteCurrent();
         } else {
-            demandDatabase(folders.current());
+            requireDatabase(folders.current());
             return;
         }
         local.become(DatabaseOpener.FIRST, List.of());
@@ -78,7 +78,7 @@ public final class ClusterPeers implements AutoCloseable {
     /// Fails if the local state lists members of the cluster's database but the database directory
     /// is missing. Creating a new database would split this member from its cluster and allocate
     /// conflicting ids.
-    private void demandDatabase(Path folder) {
+    private void requireDatabase(Path folder) {
         if (!ReplicatedDatabase.isIn(folder) && !local.holders().isEmpty()) {
             throw new DatabaseException(
                     "this member's database is gone from %s: bring it back from a copy. If it is lost, remove this member from its cluster (incus cluster remove NAME --force, on another one) and let it join anew with an empty state directory"
@@ -86,7 +86,7 @@ public final class ClusterPeers implements AutoCloseable {
         }
     }
 
-    private void demandIdentity(Path stateDirectory) {
+    private void requireIdentity(Path stateDirectory) {
         var clustered =
                 local.holders().stream()
                         .anyMatch(holder -> !holder.name().equals(ThisMember.STANDALONE));

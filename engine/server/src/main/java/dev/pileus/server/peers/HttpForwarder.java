@@ -68,7 +68,7 @@ public final class HttpForwarder implements Forwarder {
     public ApiResponse forward(Request request, String name) {
         var member = online(name);
         if (!request.method().equals("GET")) {
-            demandHeard(member);
+            requireHeard(member);
         }
         return relay(request, member);
     }
@@ -76,7 +76,7 @@ public final class HttpForwarder implements Forwarder {
     @Override
     public ApiResponse commission(Request request, String name, String path, Object document) {
         var member = online(name);
-        demandHeard(member);
+        requireHeard(member);
         var commission =
                 HttpRequest.newBuilder(MemberUris.of("https", member.address(), path))
                         .header("Content-Type", "application/json")
@@ -95,7 +95,7 @@ public final class HttpForwarder implements Forwarder {
 
     /// Waits for the member's event stream, and fails with 500 if it does not connect. Without it,
     /// clients would miss the end of an operation that the forwarded request starts.
-    private void demandHeard(Member member) {
+    private void requireHeard(Member member) {
         try {
             if (!eventSources.awaits(member.address())) {
                 throw gone(member.name());

@@ -27,14 +27,14 @@ public final class PeerRoutes implements Routes {
     static final String PROTOCOL = "X-Pileus-Protocol";
 
     private final MessageHandlers handlers;
-    private final Runnable demandServing;
+    private final Runnable requireServing;
 
     /// Creates the routes for messages from other members.
     ///
-    /// @param demandServing throws while this member waits for an upgrade
-    public PeerRoutes(MessageHandlers handlers, Runnable demandServing) {
+    /// @param requireServing throws while this member waits for an upgrade
+    public PeerRoutes(MessageHandlers handlers, Runnable requireServing) {
         this.handlers = handlers;
-        this.demandServing = demandServing;
+        this.requireServing = requireServing;
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class PeerRoutes implements Routes {
                 handlers.type(request.parameter("message"))
                         .orElseThrow(() -> new ApiException(404, "not found"));
         if (!PeerProtocol.isUnversioned(type)) {
-            demandServing.run();
+            requireServing.run();
         }
         PeerProtocol.check(type, request.header(PROTOCOL));
         var header = request.header(MESSAGE);

@@ -163,7 +163,7 @@ class ServerCopiesIT {
     }
 
     @Test
-    void demandsTheCertificateAndAnUnusedSecret() {
+    void requiresTheCertificateAndAnUnusedSecret() {
         var source = CopyCalls.offer(a, "c1", a.member.address());
         var secret =
                 ((JsonNode) Objects.requireNonNull(source.get("secrets")))

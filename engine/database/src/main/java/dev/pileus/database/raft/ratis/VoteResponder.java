@@ -162,7 +162,7 @@ public final class VoteResponder {
     /// refused, Ratis retries in the next term. Pre-votes always pass.
     ///
     /// @throws WireException if the stored vote is for the same or a newer term
-    public void demandFree(RequestVoteRequestProto own) throws WireException {
+    public void requireFree(RequestVoteRequestProto own) throws WireException {
         var vote = given;
         if (!own.getPreVote() && vote.isPresent() && own.getCandidateTerm() <= vote.get().term()) {
             throw new WireException(

@@ -119,7 +119,7 @@ public final class ConsoleService {
                         progress -> {
                             try {
                                 session.run(() -> {
-                                    pids.demandSame(guest.handle(), first);
+                                    pids.requireSame(guest.handle(), first);
                                     return consoles.open(guest, terminal);
                                 });
                             } finally {

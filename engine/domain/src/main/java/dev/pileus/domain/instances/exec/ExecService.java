@@ -127,7 +127,7 @@ public final class ExecService {
                                 end(
                                         progress,
                                         session.run(() -> {
-                                            pids.demandSame(guest.handle(), first);
+                                            pids.requireSame(guest.handle(), first);
                                             return commands.start(guest, command, stdio);
                                         }),
                                         Map.of()))

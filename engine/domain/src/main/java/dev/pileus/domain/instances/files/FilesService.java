@@ -78,7 +78,7 @@ public final class FilesService {
     /// @throws ApiException 409 if the change may be lost
     public void confirm(HostedInstance guest) {
         try {
-            work.<ApiException>alone(guest.id(), _ -> demandHere(guest));
+            work.<ApiException>alone(guest.id(), _ -> requireHere(guest));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw moved();
@@ -87,7 +87,7 @@ public final class FilesService {
 
     /// Throws 409 if the instance has moved. Loads it only if its row has changed, because this may
     /// run for thousands of files.
-    private void demandHere(HostedInstance guest) {
+    private void requireHere(HostedInstance guest) {
         var isUnchanged =
                 database.read(reader ->
                         !reader.select(

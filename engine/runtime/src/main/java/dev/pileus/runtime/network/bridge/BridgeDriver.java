@@ -80,7 +80,7 @@ public final class BridgeDriver implements NetworkDriver {
         checkName(network.name());
         fans.checkHost(network);
         ports(network.name())
-                .demandUsable(
+                .requireUsable(
                         BridgeSettings.list(network.setting("bridge.external_interfaces"))
                                 .toList());
     }
@@ -106,7 +106,7 @@ public final class BridgeDriver implements NetworkDriver {
         var name = wanted.name();
         var link = bridgeLink(name);
         if (!link.exists()) {
-            ports(name).demandPresent(wanted.ports());
+            ports(name).requirePresent(wanted.ports());
             if (!link.create()) {
                 // Leaves the bridge alone: another member on this host created it first.
                 return;
@@ -115,7 +115,7 @@ public final class BridgeDriver implements NetworkDriver {
             forwards.forget(name);
         }
         if (!link.isOwn()) {
-            link.demandBridge();
+            link.requireBridge();
             return;
         }
         var applied = folder(name).applied();
@@ -131,7 +131,7 @@ public final class BridgeDriver implements NetworkDriver {
         var server = server(name);
         var folder = folder(name);
         server.check(wanted);
-        ports(name).demandPresent(wanted.ports());
+        ports(name).requirePresent(wanted.ports());
         folder.forgetApplied();
         server.stop();
         // leases survive unless the IPv4 configuration has changed

@@ -43,7 +43,7 @@ final class BridgeLink {
                         .map(address -> InetAddress.ofLiteral(address.address()));
     }
 
-    void demandBridge() {
+    void requireBridge() {
         if (!files.exists(NET + name + "/bridge")) {
             throw host.problem("the host has an interface of that name, and it is no bridge");
         }

@@ -35,22 +35,22 @@ final class BridgePorts {
     }
 
     /// Rejects with 400 an external interface that is missing, or that the host uses otherwise.
-    void demandUsable(List<String> wanted) {
+    void requireUsable(List<String> wanted) {
         for (var name : wanted) {
             var port = new ParentInterface(files, bridge, name);
             if (name.equals(bridge) || port.isBridge()) {
                 throw port.refused("bridge \"%s\" cannot be an external interface".formatted(name));
             }
             if (!attached().contains(name)) {
-                port.demandUnused();
+                port.requireUnused();
             }
         }
     }
 
     /// Rejects with 400 an external interface that is missing. One that has addresses is accepted,
     /// since earlier releases stored such interfaces.
-    void demandPresent(List<String> wanted) {
-        wanted.forEach(name -> new ParentInterface(files, bridge, name).demandPresent());
+    void requirePresent(List<String> wanted) {
+        wanted.forEach(name -> new ParentInterface(files, bridge, name).requirePresent());
     }
 
     /// Attaches the external interfaces. Detaches only those recorded as configured earlier, since

@@ -62,11 +62,11 @@ final class FanBridges implements FanDriver {
     /// Rejects with 400 a fan for which this host has no address, or whose tunnel's name is taken.
     void checkHost(LocalNetwork network) {
         if (locate(network).isPresent()) {
-            demandFreeName(network.name());
+            requireFreeName(network.name());
         }
     }
 
-    private void demandFreeName(String network) {
+    private void requireFreeName(String network) {
         var tunnel = tunnel(network);
         if (tunnel.exists() && !isOwn(network)) {
             throw new ApiException(
@@ -141,7 +141,7 @@ final class FanBridges implements FanDriver {
         if (underlay.isEmpty()) {
             tearDown(name);
         } else if (!isApplied(network, underlay.get())) {
-            demandFreeName(name);
+            requireFreeName(name);
             var own = underlay.get().address();
             forgetApplied(name);
             folder(name).write(ADDRESS, own);

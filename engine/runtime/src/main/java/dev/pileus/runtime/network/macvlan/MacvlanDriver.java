@@ -47,8 +47,8 @@ public final class MacvlanDriver implements NetworkDriver {
     @Override
     public void checkHost(LocalNetwork network) {
         var parent = ParentInterface.of(files, network);
-        var largest = parent.demandPresent().mtu();
-        parent.demandNoMaster();
+        var largest = parent.requirePresent().mtu();
+        parent.requireNoMaster();
         if (network.number("mtu") > largest) {
             throw parent.refused(
                     "\"mtu\" is larger than the %d bytes of interface \"%s\""
@@ -59,7 +59,7 @@ public final class MacvlanDriver implements NetworkDriver {
     @Override
     public void bringUp(LocalNetwork network) {
         var parent = ParentInterface.of(files, network);
-        parent.demandPresent();
+        parent.requirePresent();
         parent.setUp();
     }
 

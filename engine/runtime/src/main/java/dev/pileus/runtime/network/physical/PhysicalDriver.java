@@ -49,7 +49,7 @@ public final class PhysicalDriver implements NetworkDriver {
     public void checkHost(LocalNetwork network) {
         var parent = ParentInterface.of(files, network);
         if (!parent.isBridge()) {
-            parent.demandUnused();
+            parent.requireUnused();
         }
     }
 

@@ -17,7 +17,7 @@ record BlockDeviceSource(PoolFolder folder, Map<String, String> config) implemen
         var mount = new BtrfsMount(folder.path());
         folder.createParent();
         if (!mount.isMounted()) {
-            PoolDevice.demandEmpty(device, config);
+            PoolDevice.requireEmpty(device, config);
             BtrfsSource.format(device, folder.pool());
             BtrfsSource.orUndo(
                     () -> mount.mount(device, BtrfsSource.options(config)),
@@ -65,7 +65,7 @@ record BlockDeviceSource(PoolFolder folder, Map<String, String> config) implemen
         var device = device();
         if (device.isPresent()) {
             new BtrfsMount(folder.path()).mount(device.get(), BtrfsSource.options(Map.of()));
-            folder.demandNoVolumes();
+            folder.requireNoVolumes();
         }
         erase(device);
     }

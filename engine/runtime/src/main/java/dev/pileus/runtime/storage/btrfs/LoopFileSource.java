@@ -58,7 +58,7 @@ record LoopFileSource(PoolFolder folder, Map<String, String> config, Path file)
     public void delete() {
         if (Files.exists(file) && BtrfsMount.uuidOn(file).isPresent()) {
             new BtrfsMount(folder.path()).mount(file, BtrfsSource.options(Map.of()));
-            folder.demandNoVolumes();
+            folder.requireNoVolumes();
         }
         erase();
     }

@@ -17,7 +17,7 @@ record SubvolumeSource(PoolFolder folder) implements BtrfsSource {
         if (folder.isInStateDir()) {
             folder.createParent();
         } else {
-            folder.demandOutsideStateDir();
+            folder.requireOutsideStateDir();
         }
         var exists = Files.exists(path);
         if (!isOnBtrfs(exists ? path : path.resolve("..").normalize())) {

@@ -72,7 +72,7 @@ public final class CephDriver implements PoolDriver {
     @Override
     public Map<String, String> join(String pool, Map<String, String> config) {
         var own = SharedKeys.ofMember(CephKeys.OSD_POOL, config);
-        osdPool(config).demandClaimed();
+        osdPool(config).requireClaimed();
         return own;
     }
 

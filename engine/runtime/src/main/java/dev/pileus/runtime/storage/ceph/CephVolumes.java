@@ -190,7 +190,7 @@ final class CephVolumes extends MountedVolumes {
                 () -> {
                     unmount(volume);
                     images.info(image)
-                            .ifPresent(info -> mounts.mapping(image).demandFree(info.id()));
+                            .ifPresent(info -> mounts.mapping(image).requireFree(info.id()));
                 });
     }
 
@@ -264,7 +264,7 @@ final class CephVolumes extends MountedVolumes {
     @Override
     public void resize(VolumeName volume, long bytes) {
         if (bytes > 0) {
-            demandRoomForJournal(volume, bytes);
+            requireRoomForJournal(volume, bytes);
             new ImageResizer(images, mounts, names.image(volume), path(volume))
                     .resize(rounded(bytes));
             outdateClonedState(volume);
@@ -273,7 +273,7 @@ final class CephVolumes extends MountedVolumes {
 
     /// Refuses with 400 to shrink a new clone of an instance image below 1 GiB, since it would keep
     /// the image's large journal. The image is then unpacked into a volume of that size instead.
-    private void demandRoomForJournal(VolumeName volume, long bytes) {
+    private void requireRoomForJournal(VolumeName volume, long bytes) {
         if (volume.isTemporary() && bytes < SMALLEST_CLONE) {
             var clone = images.known(names.image(volume));
             if (bytes < clone.size() && clone.parent().endsWith("@" + ImageNames.READONLY)) {

@@ -103,7 +103,7 @@ final class Mapping {
     }
 
     private boolean tryToHold(String id) {
-        demandFree(id);
+        requireFree(id);
         connect();
         var watchers = images.watchers(image);
         if (watchers.size() == 1 && mapper.isConnected(state)) {
@@ -124,7 +124,7 @@ final class Mapping {
 
     /// Fails with 409 if another member has the RBD image's lock. A stale lock of this member is
     /// released, after blocklisting its client.
-    void demandFree(String id) {
+    void requireFree(String id) {
         var lock = images.lock(id);
         lock.holder()
                 .ifPresent(held -> {

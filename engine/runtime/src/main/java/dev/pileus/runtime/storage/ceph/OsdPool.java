@@ -121,7 +121,7 @@ final class OsdPool {
     }
 
     /// Fails with 400 unless the storage pool has claimed this OSD pool.
-    void demandClaimed() {
+    void requireClaimed() {
         if (!client.hasPool(name) || !isOwn(claim)) {
             throw new ApiException(
                     400,

@@ -42,14 +42,14 @@ public final class SharedKeys {
         if (keys.containsKey(SOURCE)) {
             keys.putIfAbsent(locationKey, keys.get(SOURCE));
         }
-        demandAgreement(locationKey, keys);
+        requireAgreement(locationKey, keys);
         return keys;
     }
 
     /// Returns a pool's member-specific keys; 400 if the member's `source` differs from the
     /// cluster-wide key `locationKey`.
     public static Map<String, String> ofMember(String locationKey, Map<String, String> config) {
-        demandAgreement(locationKey, config);
+        requireAgreement(locationKey, config);
         return Options.present(
                 Map.of(
                         SOURCE,
@@ -58,7 +58,7 @@ public final class SharedKeys {
                         config.getOrDefault(SOURCE, "")));
     }
 
-    private static void demandAgreement(String locationKey, Map<String, String> config) {
+    private static void requireAgreement(String locationKey, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
         if (!source.isEmpty() && !source.equals(required(config, locationKey))) {
             throw new ApiException(

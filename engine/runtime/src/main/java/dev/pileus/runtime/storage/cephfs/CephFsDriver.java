@@ -81,7 +81,7 @@ public final class CephFsDriver implements PoolDriver {
     @Override
     public Map<String, String> join(String pool, Map<String, String> config) {
         var own = SharedKeys.ofMember(CephFsKeys.PATH, config);
-        directory(config).demandClaimed();
+        directory(config).requireClaimed();
         return own;
     }
 

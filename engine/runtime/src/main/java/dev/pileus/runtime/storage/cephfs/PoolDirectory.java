@@ -50,7 +50,7 @@ record PoolDirectory(CephClient client, CephFsKeys keys, CephFsMount root) {
     }
 
     /// Fails with 400 unless the storage pool has claimed this directory.
-    void demandClaimed() {
+    void requireClaimed() {
         inside(folder -> {
             if (!isOwn(folder)) {
                 throw new ApiException(

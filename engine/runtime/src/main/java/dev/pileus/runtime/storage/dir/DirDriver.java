@@ -60,7 +60,7 @@ public final class DirDriver implements PoolDriver {
                 throw new ApiException(
                         400, "Source path '" + config.get(SOURCE) + "' doesn't exist");
             }
-            folder.demandOutsideStateDir();
+            folder.requireOutsideStateDir();
         }
         folder.create();
         return Map.of(SOURCE, folder.path().toString());

@@ -40,7 +40,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         return equals(inStateDir(stateDir, pool));
     }
 
-    public void demandOutsideStateDir() {
+    public void requireOutsideStateDir() {
         if (path.startsWith(stateDir) || stateDir.startsWith(path)) {
             throw new ApiException(
                     400, "Source path '" + path + "' overlaps with the state directory");
@@ -66,7 +66,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
                 createParent();
                 makeFolder(path, PASSABLE);
             }
-            demandEmpty();
+            requireEmpty();
             for (var part : PARTS) {
                 makeFolder(path.resolve(part), PRIVATE);
             }
@@ -76,7 +76,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
-    private void demandEmpty() throws IOException {
+    private void requireEmpty() throws IOException {
         try (var entries = Files.list(path)) {
             for (var entry : entries.toList()) {
                 if (entry.endsWith(OWNER)) {
@@ -124,7 +124,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
     }
 
     /// Completes unfinished deletions, and throws 400 if a volume or snapshot is left.
-    public void demandNoVolumes() {
+    public void requireNoVolumes() {
         try {
             for (var part : PARTS) {
                 var folder = path.resolve(part);
@@ -142,7 +142,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
     /// Removes the pool's subdirectories and ownership marker, and the pool's directory if it is in
     /// the state directory; 400 if volumes or snapshots are left.
     public void delete() {
-        demandNoVolumes();
+        requireNoVolumes();
         try {
             for (var part : PARTS) {
                 Files.deleteIfExists(path.resolve(part));

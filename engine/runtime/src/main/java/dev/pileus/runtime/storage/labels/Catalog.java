@@ -90,7 +90,7 @@ public final class Catalog {
     }
 
     private Label firstLabel(VolumeName volume, String id) {
-        demandFree(volume);
+        requireFree(volume);
         return new Label.Volume(volume, id, 1);
     }
 
@@ -140,7 +140,7 @@ public final class Catalog {
     }
 
     public synchronized void rename(VolumeName from, VolumeName to) {
-        demandFree(to);
+        requireFree(to);
         var old = volume(from);
         relabel(old.id(), new Label.Volume(to, old.label().volumeId(), old.label().generation()));
     }
@@ -213,7 +213,7 @@ public final class Catalog {
         return labels().values().stream().allMatch(Label.UNUSED::equals);
     }
 
-    private void demandFree(VolumeName volume) {
+    private void requireFree(VolumeName volume) {
         if (find(volume).isPresent()) {
             throw new ApiException(409, "Volume \"%s\" already exists".formatted(volume.name()));
         }

@@ -97,7 +97,7 @@ final class ThinPool {
                     "%s is not a block device; custom loop file locations are not supported"
                             .formatted(source.device()));
         }
-        PoolDevice.demandEmpty(source.device(), config);
+        PoolDevice.requireEmpty(source.device(), config);
         return source.device().toString();
     }
 

@@ -51,7 +51,7 @@ final class ZfsRoot {
     /// Creates or takes over the dataset, and creates the parent of the volumes in it.
     void create(Map<String, String> config) {
         if (isOwn()) {
-            demandEmpty(List.of(dataset, source.volumes()));
+            requireEmpty(List.of(dataset, source.volumes()));
         } else if (source.backing() == Backing.EXISTING) {
             takeOver();
         } else {
@@ -104,11 +104,11 @@ final class ZfsRoot {
             throw new ApiException(
                     400, "\"%s\" is used by another storage pool".formatted(dataset));
         }
-        demandEmpty(List.of(dataset));
+        requireEmpty(List.of(dataset));
         Zfs.set(dataset, OWNER, owner);
     }
 
-    private void demandEmpty(List<String> allowed) {
+    private void requireEmpty(List<String> allowed) {
         if (holdsData(allowed)) {
             throw new ApiException(
                     400,
@@ -182,7 +182,7 @@ final class ZfsRoot {
                                 .formatted(device));
             }
         }
-        source.devices().forEach(device -> PoolDevice.demandEmpty(device, config));
+        source.devices().forEach(device -> PoolDevice.requireEmpty(device, config));
     }
 
     void deleteBlankLoopFile() {

@@ -90,7 +90,7 @@ public final class BackupRoutes implements Routes {
 
     private BiFunction<Request, StoredVolume, ApiResponse> ofVolume(Action action) {
         return (request, volume) -> {
-            VolumeSnapshotRoutes.demandOwn(request, volumes);
+            VolumeSnapshotRoutes.requireOwn(request, volumes);
             return action.handle(request, BackupOwner.of(volume, volumes.url(volume)));
         };
     }

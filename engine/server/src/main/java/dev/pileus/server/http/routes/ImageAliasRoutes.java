@@ -50,7 +50,7 @@ public final class ImageAliasRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         var wanted = request.document(ImageAlias.class);
         aliases.create(request.project(), wanted);
         return ApiResponse.created(url(request, wanted.name()));
@@ -72,21 +72,21 @@ public final class ImageAliasRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         aliases.update(
                 request.project(), request.parameter("name"), request.edit(ImageAliasUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse rename(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         var name = request.document(NewName.class).text();
         aliases.rename(request.project(), request.parameter("name"), name);
         return ApiResponse.created(url(request, name));
     }
 
     private ApiResponse delete(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         aliases.delete(request.project(), request.parameter("name"));
         return ApiResponse.done();
     }
@@ -98,7 +98,7 @@ public final class ImageAliasRoutes implements Routes {
 
     /// Requires access to the project that owns the images. A project without images of its own
     /// shows those of the default project, which its restricted clients must not change.
-    private void demandOwn(Request request) {
+    private void requireOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
         }

@@ -74,7 +74,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         return uploads.begin(request);
     }
 
@@ -84,7 +84,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         images.update(
                 request.project(),
                 request.parameter("fingerprint"),
@@ -93,7 +93,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         return ApiResponse.accepted(
                 images.delete(request.project(), request.parameter("fingerprint")));
     }
@@ -109,13 +109,13 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse secret(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         return ApiResponse.accepted(
                 secrets.issue(images.get(request.project(), request.parameter("fingerprint"))));
     }
 
     private ApiResponse refresh(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         var image = images.get(request.project(), request.parameter("fingerprint"));
         return ApiResponse.accepted(updates.refresh(image.project(), image.fingerprint()));
     }
@@ -143,7 +143,7 @@ public final class ImageRoutes implements Routes {
 
     /// Requires access to the project that owns the images. A project without images of its own
     /// shows those of the default project, which its restricted clients must not change.
-    private void demandOwn(Request request) {
+    private void requireOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
         }

@@ -68,7 +68,7 @@ public final class InstanceCreationRoutes implements Routes {
         var wanted = request.document(NewInstance.class);
         var origin = wanted.source().project();
         if (!origin.isEmpty() && !wanted.source().isElsewhere()) {
-            Caller.demandUse(origin);
+            Caller.requireUse(origin);
         }
         if (wanted.source().isElsewhere()) {
             return ApiResponse.accepted(

@@ -48,7 +48,7 @@ public final class ProfileRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         var wanted = request.document(NewProfile.class);
         profiles.create(request.project(), wanted);
         return ApiResponse.created(Urls.in(request.project(), "profiles", wanted.name()));
@@ -64,28 +64,28 @@ public final class ProfileRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         profiles.update(
                 request.project(), request.parameter("name"), request.edit(ProfileUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse rename(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         var name = request.document(NewName.class).text();
         profiles.rename(request.project(), request.parameter("name"), name);
         return ApiResponse.created(Urls.in(request.project(), "profiles", name));
     }
 
     private ApiResponse delete(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         profiles.delete(request.project(), request.parameter("name"));
         return ApiResponse.done();
     }
 
     /// Requires access to the project that owns the profiles. A project without profiles of its own
     /// shows those of the default project, which its restricted clients must not change.
-    private void demandOwn(Request request) {
+    private void requireOwn(Request request) {
         if (!request.caller().mayUse(profiles.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
         }

@@ -35,7 +35,7 @@ public final class RebuildRoutes implements Routes {
             throw new ApiException(400, "Image not provided for instance rebuild");
         }
         if (!source.project().isEmpty() && !source.isElsewhere()) {
-            Caller.demandUse(source.project());
+            Caller.requireUse(source.project());
         }
         return ApiResponse.accepted(rebuilds.rebuilding(instance, source));
     }

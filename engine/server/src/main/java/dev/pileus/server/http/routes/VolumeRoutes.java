@@ -102,7 +102,7 @@ public final class VolumeRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        demandOwn(request);
+        requireOwn(request);
         if (BackupUploads.isUpload(request)) {
             return backups.volume(request);
         }
@@ -150,19 +150,19 @@ public final class VolumeRoutes implements Routes {
         if (snapshot.isEmpty()) {
             return update(request, volume);
         }
-        demandOwn(request);
+        requireOwn(request);
         snapshots.restore(volume, snapshot);
         return ApiResponse.done();
     }
 
     private ApiResponse update(Request request, StoredVolume volume) {
-        demandOwn(request);
+        requireOwn(request);
         volumes.update(volume, request.edit(ConfigUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse move(Request request, StoredVolume volume) {
-        demandOwn(request);
+        requireOwn(request);
         var wanted = request.document(VolumePost.class);
         if (wanted.migration()) {
             return copies.send(request, volume, "");
@@ -175,7 +175,7 @@ public final class VolumeRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request, StoredVolume volume) {
-        demandOwn(request);
+        requireOwn(request);
         volumes.delete(volume);
         return ApiResponse.done();
     }
@@ -198,7 +198,7 @@ public final class VolumeRoutes implements Routes {
 
     /// Requires access to the project that owns the volumes. A project without volumes of its own
     /// shows those of the default project, which its restricted clients must not change.
-    private void demandOwn(Request request) {
-        VolumeSnapshotRoutes.demandOwn(request, volumes);
+    private void requireOwn(Request request) {
+        VolumeSnapshotRoutes.requireOwn(request, volumes);
     }
 }

@@ -55,7 +55,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse create(Request request, StoredVolume volume) {
-        demandOwn(request, volumes);
+        requireOwn(request, volumes);
         return ApiResponse.accepted(
                 snapshots.create(volume, request.document(NewVolumeSnapshot.class)));
     }
@@ -66,7 +66,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse update(Request request, StoredVolume volume) {
-        demandOwn(request, volumes);
+        requireOwn(request, volumes);
         var edit = request.edit(VolumeSnapshotUpdate.class);
         // an explicit null removes the expiry, although PATCH otherwise ignores nulls
         var forever = request.document(JsonNode.class).path("expires_at").isNull();
@@ -81,7 +81,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse rename(Request request, StoredVolume volume) {
-        demandOwn(request, volumes);
+        requireOwn(request, volumes);
         if (CopyRequests.isMigration(request)) {
             return copies.send(request, volume, request.parameter("snapshot"));
         }
@@ -93,13 +93,13 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request, StoredVolume volume) {
-        demandOwn(request, volumes);
+        requireOwn(request, volumes);
         return ApiResponse.accepted(snapshots.delete(volume, request.parameter("snapshot")));
     }
 
     /// Requires access to the project that owns the volumes. A project without volumes of its own
     /// shows those of the default project, which its restricted clients must not change.
-    static void demandOwn(Request request, VolumesService volumes) {
+    static void requireOwn(Request request, VolumesService volumes) {
         if (!request.caller().mayUse(volumes.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
         }

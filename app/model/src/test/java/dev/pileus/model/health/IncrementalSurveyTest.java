@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RollingSurveyTest {
+class IncrementalSurveyTest {
     private final HealthScene cluster =
             new HealthScene(
                     Software.INCUS_NEWEST,
                     IntStream.range(0, 250).mapToObj(index -> "m" + index).toArray(String[]::new));
     private final List<String> asked = new ArrayList<>();
-    private final RollingSurvey survey =
-            new RollingSurvey(
-                    new RollingSurvey.Source() {
+    private final IncrementalSurvey survey =
+            new IncrementalSurvey(
+                    new IncrementalSurvey.Source() {
                         @Override
                         public Map<String, MemberFacts> members(
                                 ClusterImage image, Collection<String> names) {
@@ -58,8 +58,8 @@ class RollingSurveyTest {
         askAll();
 
         assertThat(survey.survey().members()).hasSize(250);
-        assertThat(round(NOW.plus(RollingSurvey.AGE).minusSeconds(1))).isEmpty();
-        assertThat(round(NOW.plus(RollingSurvey.AGE))).hasSize(100);
+        assertThat(round(NOW.plus(IncrementalSurvey.AGE).minusSeconds(1))).isEmpty();
+        assertThat(round(NOW.plus(IncrementalSurvey.AGE))).hasSize(100);
     }
 
     @Test
@@ -75,7 +75,7 @@ class RollingSurveyTest {
         cluster.facts.put("m9", MemberFacts.NONE);
         askAll();
 
-        assertThat(round(NOW.plus(RollingSurvey.RETRY))).containsExactly("m9");
+        assertThat(round(NOW.plus(IncrementalSurvey.RETRY))).containsExactly("m9");
     }
 
     @Test

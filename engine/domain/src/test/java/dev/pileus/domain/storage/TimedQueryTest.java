@@ -6,12 +6,12 @@ import dev.pileus.api.ApiException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class PromptAnswerTest {
+class TimedQueryTest {
     @Test
     void doesWithoutAnAnswerThatDoesNotCome() {
         var never = new CompletableFuture<String>();
 
-        assertThat(PromptAnswer.of(never::join)).isEmpty();
+        assertThat(TimedQuery.of(never::join)).isEmpty();
 
         never.complete("late");
     }
@@ -19,7 +19,7 @@ class PromptAnswerTest {
     @Test
     void doesWithoutARefusal() {
         assertThat(
-                        PromptAnswer.<String>of(() -> {
+                        TimedQuery.<String>of(() -> {
                             throw new ApiException(503, "Ceph does not answer");
                         }))
                 .isEmpty();

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /// Keeps the health checks' member details and backup counts current, in rounds of limited size. A
 /// member is queried again when its state has changed, and otherwise rarely. Not thread-safe.
-final class RollingSurvey {
+final class IncrementalSurvey {
     /// The maximum number of members, and of instances, that one round of the survey queries.
     static final int PER_ROUND = 100;
 
@@ -30,7 +30,7 @@ final class RollingSurvey {
     private final Map<InstanceKey, Integer> backups = new HashMap<>();
     private final Map<InstanceKey, Instant> backupsDue = new HashMap<>();
 
-    RollingSurvey(Source source) {
+    IncrementalSurvey(Source source) {
         this.source = source;
     }
 

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Fills the volumes of new and rebuilt instances on this member from an image or another instance.
-public final class Contents {
+public final class RootVolumeFiller {
     private final Database database;
     private final ImageSource images;
     private final ImageVolumes unpacked;
     private final InstanceVolumes volumes;
     private final RootFolders roots;
 
-    public Contents(
+    public RootVolumeFiller(
             Database database,
             ImageSource images,
             ImageVolumes unpacked,
@@ -141,12 +141,12 @@ public final class Contents {
                             settings);
             insert(instance, copied);
         }
-        demandUnmoved(original, before);
+        requireUnmoved(original, before);
     }
 
     /// Throws 409 if the source or one of its snapshots was renamed during the copy. Volumes are
     /// found by name, so the copied files may belong to another instance or snapshot.
-    private void demandUnmoved(StoredInstance original, List<StoredInstanceSnapshot> snapshots) {
+    private void requireUnmoved(StoredInstance original, List<StoredInstanceSnapshot> snapshots) {
         var now = database.readLatest(reader -> Instances.latest(reader, original));
         if (!now.handle().equals(original.handle())
                 || snapshots(now).stream().anyMatch(one -> isRenamed(one, snapshots))) {

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 
 /// Runs an optional query against shared storage with a one-second timeout, so that a slow pool
 /// does not block the caller.
-final class PromptAnswer {
+final class TimedQuery {
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
-    private PromptAnswer() {}
+    private TimedQuery() {}
 
     /// Returns the query's result; empty if it takes more than a second or throws an
     /// [ApiException]. A slow query still runs to completion, so that a driver can cache the result
