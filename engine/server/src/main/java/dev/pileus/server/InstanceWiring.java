@@ -15,6 +15,7 @@ import dev.pileus.domain.instances.DeviceChecks;
 import dev.pileus.domain.instances.DiskSources;
 import dev.pileus.domain.instances.ImageSource;
 import dev.pileus.domain.instances.ImageVolumes;
+import dev.pileus.domain.instances.InstanceBuilder;
 import dev.pileus.domain.instances.InstanceDelivery;
 import dev.pileus.domain.instances.InstanceDraftFactory;
 import dev.pileus.domain.instances.InstanceImport;
@@ -23,6 +24,7 @@ import dev.pileus.domain.instances.InstanceRecovery;
 import dev.pileus.domain.instances.InstanceRefresh;
 import dev.pileus.domain.instances.InstanceRelocation;
 import dev.pileus.domain.instances.InstanceRemoval;
+import dev.pileus.domain.instances.InstanceReservation;
 import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceSupervisor;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -164,17 +166,12 @@ final class InstanceWiring implements AutoCloseable {
                         members,
                         Instances::counts,
                         new ScriptletService(base.clusterSettings, members, clusterData));
-        creation = creation(images);
+        var filler =
+                new RootVolumeFiller(base.global, images, imageVolumes, volumes, new DirFolders());
+        creation = creation(images, filler);
         rebuilds =
                 new RebuildService(
-                        base.global,
-                        base.operations,
-                        base.events,
-                        work,
-                        power,
-                        images,
-                        new RootVolumeFiller(
-                                base.global, images, imageVolumes, volumes, new DirFolders()));
+                        base.global, base.operations, base.events, work, power, images, filler);
         refresh =
                 new InstanceRefresh(
                         base.global,
@@ -218,26 +215,24 @@ final class InstanceWiring implements AutoCloseable {
         return new DiskSources(base.global, volumes, LxcDevices::exists, custody::mount);
     }
 
-    private CreationService creation(ImageSource images) {
+    private CreationService creation(ImageSource images, RootVolumeFiller filler) {
         var sources = base.sources;
-        return new CreationService(
-                base.global,
-                base.here,
-                placement,
-                new InstanceDraftFactory(
+        var reservation =
+                new InstanceReservation(
+                        base.global,
+                        base.here,
+                        placement,
+                        new InstanceDraftFactory(
+                                images,
+                                Architecture.named(base.facts.architectures().getFirst()),
+                                sources.ids(),
+                                sources.random()),
                         images,
-                        Architecture.named(base.facts.architectures().getFirst()),
-                        sources.ids(),
-                        sources.random()),
-                images,
-                checks,
-                new RootVolumeFiller(base.global, images, imageVolumes, volumes, new DirFolders()),
-                base.operations,
-                powers,
-                work,
-                removal,
-                base.events,
-                sources.time());
+                        checks,
+                        volumes,
+                        sources.time());
+        var builder = new InstanceBuilder(base.global, filler, powers, work, removal, base.events);
+        return new CreationService(base.global, base.here, reservation, builder, base.operations);
     }
 
     /// Creates the API routes for instances, their snapshots and network leases.

@@ -3,13 +3,9 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
-import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
-import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
-import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
@@ -18,10 +14,8 @@ import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
-import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.projects.Projects;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 
 /// Creates instances (contract 15.2) in two steps: [#place] runs on any member, chooses the
@@ -29,46 +23,22 @@ import java.util.Map;
 /// thrown as [ApiException]. Thread-safe.
 public final class CreationService {
     private final Database database;
-    private final InstanceReservation reservation;
     private final ThisMember here;
-    private final PlacementService placement;
-    private final InstanceDraftFactory drafts;
-    private final ImageSource images;
-    private final RootVolumeFiller filler;
+    private final InstanceReservation reservation;
+    private final InstanceBuilder builder;
     private final OperationsService operations;
-    private final PowerService power;
-    private final KeyedLocks work;
-    private final InstanceRemoval removal;
-    private final EventHub events;
 
     public CreationService(
             Database database,
             ThisMember here,
-            PlacementService placement,
-            InstanceDraftFactory drafts,
-            ImageSource images,
-            DeviceChecks checks,
-            RootVolumeFiller filler,
-            OperationsService operations,
-            PowerService power,
-            KeyedLocks work,
-            InstanceRemoval removal,
-            EventHub events,
-            InstantSource time) {
+            InstanceReservation reservation,
+            InstanceBuilder builder,
+            OperationsService operations) {
         this.database = database;
-        this.reservation =
-                new InstanceReservation(
-                        database, here, placement, drafts, images, checks, filler.volumes(), time);
         this.here = here;
-        this.placement = placement;
-        this.drafts = drafts;
-        this.images = images;
-        this.filler = filler;
+        this.reservation = reservation;
+        this.builder = builder;
         this.operations = operations;
-        this.power = power;
-        this.work = work;
-        this.removal = removal;
-        this.events = events;
     }
 
     /// Validates a new instance, chooses its member and stores it as incomplete, reserving its
@@ -96,7 +66,7 @@ public final class CreationService {
             String project, NewInstance wanted, String target, InstanceDelivery delivery) {
         SnapshotSchedule.checkChange(Map.of(), wanted.config());
         VolumeSizes.checkRootChange(Map.of(), wanted.devices());
-        var name = drafts.name(wanted);
+        var name = reservation.name(wanted);
         var owner =
                 database.readLatest(reader -> {
                     InstanceReservation.requireFree(reader, project, name);
@@ -106,14 +76,9 @@ public final class CreationService {
                 BackgroundTask.of(
                                 "Creating instance",
                                 progress -> {
-                                    var online = placement.online();
-                                    var ranked =
-                                            database.read(reader ->
-                                                    reservation.architectures(
-                                                            reader, online, project, target));
                                     var source =
-                                            images.fetch(
-                                                    project, wanted.source(), ranked, progress);
+                                            reservation.fetchImage(
+                                                    project, wanted.source(), target, progress);
                                     var local = wanted.with(name, source);
                                     build(
                                             reservation.place(project, wanted, local, target),
@@ -175,17 +140,11 @@ public final class CreationService {
     private void build(
             PlacedInstance placed, NewInstance wanted, InstanceDelivery delivery, Progress progress)
             throws InterruptedException {
-        var instance = placed.instance();
-        if (instance.member() != here.id()) {
-            buildThere(instance, wanted, delivery);
-            return;
+        if (placed.instance().member() == here.id()) {
+            builder.build(placed, wanted, delivery, progress);
+        } else {
+            buildThere(placed.instance(), wanted, delivery);
         }
-        buildHere(
-                placed,
-                wanted,
-                delivery,
-                progress,
-                _ -> filler.fill(instance, wanted.source(), progress));
     }
 
     /// Places an instance and builds it on this member, from files that only this member has.
@@ -195,64 +154,14 @@ public final class CreationService {
             String target,
             InstanceDelivery delivery,
             Progress progress,
-            Filling filling)
+            InstanceBuilder.Filling filling)
             throws InterruptedException {
-        buildHere(
+        builder.build(
                 reservation.place(project, wanted, wanted, target, true),
                 wanted,
                 delivery,
                 progress,
                 filling);
-    }
-
-    /// Creates the volume of an incomplete instance, under the instance's lock.
-    @FunctionalInterface
-    interface Filling {
-        /// Creates and fills the new instance's volume.
-        ///
-        /// @return the SQL statements that record the use of its image, which the caller writes;
-        ///   empty if there are none
-        Batch fill(StoredInstance instance) throws InterruptedException;
-    }
-
-    private void buildHere(
-            PlacedInstance placed,
-            NewInstance wanted,
-            InstanceDelivery delivery,
-            Progress progress,
-            Filling filling)
-            throws InterruptedException {
-        var instance = placed.instance();
-        work.alone(
-                instance.id(),
-                held -> {
-                    try {
-                        var pending = filling.fill(instance);
-                        if (placed.destination().isEmpty()) {
-                            markComplete(instance, pending);
-                        } else {
-                            if (!pending.isEmpty()) {
-                                database.change(reader -> pending);
-                            }
-                            // Transfers the instance to its destination. Only the transfer marks it
-                            // complete, so that recovery deletes it here after an interruption.
-                            delivery.take(held, instance, placed.destination(), progress);
-                        }
-                    } catch (RuntimeException | InterruptedException e) {
-                        removal.undo(held, instance);
-                        throw e;
-                    }
-                    publish(placed);
-                    if (wanted.start() && placed.destination().isEmpty()) {
-                        power.start(held, instance);
-                    }
-                });
-        if (wanted.start() && !placed.destination().isEmpty()) {
-            // Starts the instance on its destination member only after releasing the instance lock
-            // here. Otherwise a concurrent move from the destination back to this member could
-            // deadlock on that lock.
-            delivery.start(instance, placed.destination());
-        }
     }
 
     /// Builds the instance on another member. That member removes a failed instance itself; if it
@@ -267,27 +176,6 @@ public final class CreationService {
                     .ifPresent(this::abandon);
             throw e;
         }
-    }
-
-    private void markComplete(StoredInstance instance, Batch pending) {
-        database.change(reader ->
-                Batch.builder().add(InstanceStatements.whole(instance, true)).add(pending).build());
-    }
-
-    private void publish(PlacedInstance placed) {
-        var instance = placed.instance();
-        events.publish(
-                LifecycleEvent.of("instance-created", instance.url())
-                        .in(instance.project())
-                        .with("type", instance.type())
-                        .with(
-                                "location",
-                                placed.destination().isEmpty()
-                                        ? instance.location()
-                                        : placed.destination())
-                        .with(
-                                "storage-pool",
-                                InstanceVolumes.rootPool(instance.expandedDevices())));
     }
 
     /// Deletes the row of an unbuilt instance whose member is unreachable, releasing its name.

@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.database.Batch;
@@ -12,6 +13,7 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.instances.CreationService.PlacedInstance;
 import dev.pileus.domain.instances.InstanceDraftFactory.InstanceDraft;
 import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.placement.Placement.PlacementCandidate;
 import dev.pileus.domain.placement.Placement.PlacementNeeds;
 import dev.pileus.domain.placement.Placement.PlacementTarget;
@@ -28,7 +30,7 @@ import java.util.TreeMap;
 
 /// The first step of creating an instance: validates it, chooses its member, and stores it as
 /// incomplete. Thread-safe.
-final class InstanceReservation {
+public final class InstanceReservation {
     private final Database database;
     private final ThisMember here;
     private final PlacementService placement;
@@ -38,7 +40,7 @@ final class InstanceReservation {
     private final InstanceVolumes volumes;
     private final InstantSource time;
 
-    InstanceReservation(
+    public InstanceReservation(
             Database database,
             ThisMember here,
             PlacementService placement,
@@ -55,6 +57,22 @@ final class InstanceReservation {
         this.checks = checks;
         this.volumes = volumes;
         this.time = time;
+    }
+
+    /// Returns the requested name, or a generated one if the request has none.
+    String name(NewInstance wanted) {
+        return drafts.name(wanted);
+    }
+
+    /// Downloads a remote image for an architecture that an eligible member runs.
+    ///
+    /// @return the source that names the local image
+    InstanceSource fetchImage(
+            String project, InstanceSource remote, String target, Progress progress)
+            throws InterruptedException {
+        var online = placement.online();
+        var ranked = database.read(reader -> architectures(reader, online, project, target));
+        return images.fetch(project, remote, ranked, progress);
     }
 
     /// The result of placing a new instance: its name, and the member that it is transferred to
@@ -221,7 +239,8 @@ final class InstanceReservation {
                 () -> architectures(reader, online, project.name(), target));
     }
 
-    List<String> architectures(Reader reader, Set<Long> online, String project, String target) {
+    private List<String> architectures(
+            Reader reader, Set<Long> online, String project, String target) {
         return ArchitectureChoice.rank(
                 placement.candidates(reader, online),
                 PlacementTarget.of(target),

@@ -34,10 +34,6 @@ public final class RootVolumeFiller {
         this.roots = roots;
     }
 
-    InstanceVolumes volumes() {
-        return volumes;
-    }
-
     /// Fills a new instance's volume from its source. The files are written to a temporary volume
     /// that is then renamed, so that no client can plant a symbolic link while root is still
     /// writing.

@@ -158,8 +158,8 @@ final class TestServer implements AutoCloseable {
                         containers,
                         clock.withZone(ZoneOffset.UTC));
         runner.beforeStart(snapshots::takeAtStartup);
-        creation =
-                new CreationService(
+        var reservation =
+                new InstanceReservation(
                         database,
                         here,
                         new PlacementService(members(database), Instances::counts),
@@ -170,22 +170,14 @@ final class TestServer implements AutoCloseable {
                                 new Random(1)),
                         new OneImage(),
                         checks,
-                        new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders),
-                        operations,
-                        power,
-                        work,
-                        removal,
-                        events,
+                        volumes,
                         clock);
+        var filler = new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders);
+        var builder = new InstanceBuilder(database, filler, power, work, removal, events);
+        creation = new CreationService(database, here, reservation, builder, operations);
         rebuilds =
                 new RebuildService(
-                        database,
-                        operations,
-                        events,
-                        work,
-                        runner,
-                        new OneImage(),
-                        new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders));
+                        database, operations, events, work, runner, new OneImage(), filler);
         keeper =
                 new InstanceSupervisor(
                         database,
