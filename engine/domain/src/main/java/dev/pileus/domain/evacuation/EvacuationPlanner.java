@@ -191,7 +191,7 @@ final class EvacuationPlanner {
             return Volumes.sharedOf(reader, instance).stream()
                     .filter(volume -> SharedPools.isExclusive(reader, volume.pool()))
                     .flatMap(volume -> Volumes.usersOn(reader, here.id(), volume).stream())
-                    .anyMatch(other -> other.id() != instance.id() && InstanceRunner.wasUp(other));
+                    .anyMatch(other -> other.id() != instance.id() && other.wasUp());
         }
 
         static PlacementNeeds need(Reader reader, StoredInstance instance) {

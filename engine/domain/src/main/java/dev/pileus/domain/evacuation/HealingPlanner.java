@@ -8,7 +8,6 @@ import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.evacuation.EvacuationPlanner.EvacuatedInstances;
 import dev.pileus.domain.evacuation.EvacuationPlanner.InstanceEvacuationMode;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.networks.ProjectNetworks;
 import dev.pileus.domain.placement.Placement;
@@ -77,7 +76,7 @@ record HealingPlanner(Database database, PlacementService placement) {
                 members.add(volume.member());
                 for (var other : Volumes.usersOn(reader, instance.member(), volume)) {
                     Takeover.find(reader, other.id())
-                            .filter(_ -> InstanceRunner.wasUp(other))
+                            .filter(_ -> other.wasUp())
                             .ifPresent(takeover -> members.add(takeover.target()));
                 }
             }

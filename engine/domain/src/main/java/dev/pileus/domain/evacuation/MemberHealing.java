@@ -8,7 +8,6 @@ import dev.pileus.domain.Parallel;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.InstanceSupervisor;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.MaintenanceService;
@@ -115,8 +114,7 @@ public final class MemberHealing {
         return database.readLatest(reader -> Instances.on(reader, member.id())).stream()
                 .sorted(
                         Comparator.comparingLong((StoredInstance instance) ->
-                                        InstanceSupervisor.priority(
-                                                instance, "boot.autostart.priority"))
+                                        instance.number("boot.autostart.priority"))
                                 .reversed())
                 .toList();
     }

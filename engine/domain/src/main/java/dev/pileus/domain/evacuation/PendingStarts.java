@@ -77,7 +77,7 @@ final class PendingStarts {
     }
 
     private boolean isAsleep(StoredInstance instance) {
-        return instance.ownSetting(Instance.LAST_POWER).equals("RUNNING")
+        return instance.wasUp()
                 && (instance.member() == here.id()
                         || instance.ownSetting(Instance.EVACUATE_ORIGIN).equals(here.name()));
     }

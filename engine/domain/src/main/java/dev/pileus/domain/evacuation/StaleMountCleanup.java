@@ -210,7 +210,7 @@ public final class StaleMountCleanup {
                 database.readLatest(reader -> Instances.find(reader, held.row()))
                         .filter(instance ->
                                 instance.member() == here.id()
-                                        && InstanceRunner.wasUp(instance)
+                                        && instance.wasUp()
                                         && !power.power(instance).isUp());
         try {
             own.ifPresent(instance -> power.start(held, instance));

@@ -133,7 +133,7 @@ public final class TakeoverService {
         try {
             requireCurrent(takeover);
             takeover.rootMount(instance).fence(database, volumes.of(instance));
-            if (InstanceRunner.wasUp(instance)) {
+            if (instance.wasUp()) {
                 for (var volume : database.read(reader -> Volumes.sharedOf(reader, instance))) {
                     requireCurrent(takeover);
                     custody.revoke(volume, takeover.source());
@@ -186,7 +186,7 @@ public final class TakeoverService {
                                 .filter(_ -> MembersReader.isAtWork(reader, here.id())))
                 .filter(instance ->
                         instance.member() == here.id()
-                                && InstanceRunner.wasUp(instance)
+                                && instance.wasUp()
                                 && !power.power(instance).isUp())
                 .ifPresent(instance -> start(held, takeover, instance));
         database.change(reader -> takeover.isCurrent(reader) ? takeover.delete() : Batch.empty());

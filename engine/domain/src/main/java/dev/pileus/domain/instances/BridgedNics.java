@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.StaticLease;
+import dev.pileus.domain.profiles.Devices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ public final class BridgedNics {
             return List.of();
         }
         var instances = new ArrayList<>(Instances.all(reader));
-        instances.sort(Comparator.comparing(instance -> !InstanceRunner.wasUp(instance)));
+        instances.sort(Comparator.comparing(instance -> !instance.wasUp()));
         var leases = new ArrayList<StaticLease>();
         for (var instance : instances) {
             for (var nic : nics(expansion(instance))) {
@@ -178,7 +179,7 @@ public final class BridgedNics {
 
     private static List<Nic> nics(Expansion expansion) {
         var nics = new ArrayList<Nic>();
-        for (var device : ContainerSpecFactory.nics(expansion.devices())) {
+        for (var device : Devices.names("nic", expansion.devices())) {
             var keys = expansion.devices().getOrDefault(device, Map.of());
             var generated = expansion.config().getOrDefault(NicNames.key(device, "hwaddr"), "");
             var bridge = NicAddresses.bridge(keys);

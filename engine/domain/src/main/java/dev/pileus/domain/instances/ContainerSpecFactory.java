@@ -7,10 +7,8 @@ import dev.pileus.domain.networks.NicNetworks;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -50,7 +48,9 @@ public final class ContainerSpecFactory {
                         .flatMap(Optional::stream)
                         .toList();
         var nics =
-                nics(instance.expandedDevices()).stream().map(nic -> nic(instance, nic)).toList();
+                Devices.names("nic", instance.expandedDevices()).stream()
+                        .map(nic -> nic(instance, nic))
+                        .toList();
         return new ContainerSpec(
                 instance.handle(),
                 instance.name(),
@@ -73,14 +73,9 @@ public final class ContainerSpecFactory {
         return instance.flag("security.idmap.isolated")
                 ? new ContainerSpec.Ids(
                         true,
-                        number(instance, "security.idmap.base"),
-                        number(instance, "security.idmap.size"))
+                        instance.number("security.idmap.base"),
+                        instance.number("security.idmap.size"))
                 : ContainerSpec.Ids.SHARED;
-    }
-
-    private static long number(StoredInstance instance, String key) {
-        var value = instance.setting(key);
-        return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 
     /// Returns the mount for a non-root disk; empty if its source is missing and not required.
@@ -190,14 +185,5 @@ public final class ContainerSpecFactory {
         } catch (NumberFormatException e) {
             throw new ApiException(400, "Device \"%s\": invalid mtu".formatted(device));
         }
-    }
-
-    /// Returns the sorted names of the NIC devices.
-    static List<String> nics(Map<String, Map<String, String>> devices) {
-        return new TreeMap<>(devices)
-                .entrySet().stream()
-                        .filter(device -> "nic".equals(device.getValue().get("type")))
-                        .map(Map.Entry::getKey)
-                        .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.Containers.LiveDevices;
+import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,7 +45,7 @@ final class HotPlug {
     }
 
     private void trackNics(StoredInstance instance) {
-        for (var name : ContainerSpecFactory.nics(instance.expandedDevices())) {
+        for (var name : Devices.names("nic", instance.expandedDevices())) {
             try {
                 var nic = launches.attachedNic(instance, name);
                 if (nic.kind() == ContainerSpec.Nic.Kind.PHYSICAL) {
@@ -90,7 +91,7 @@ final class HotPlug {
     }
 
     private static List<String> proxies(StoredInstance instance) {
-        return ProxyDevice.names(instance.expandedDevices());
+        return Devices.names("proxy", instance.expandedDevices());
     }
 
     private void openProxy(StoredInstance instance, String name) {
@@ -101,8 +102,8 @@ final class HotPlug {
 
     /// Returns the names of the NICs that are not yet attached to the container.
     List<String> newNics(StoredInstance instance) {
-        var before = ContainerSpecFactory.nics(before(instance).expandedDevices());
-        return ContainerSpecFactory.nics(instance.expandedDevices()).stream()
+        var before = Devices.names("nic", before(instance).expandedDevices());
+        return Devices.names("nic", instance.expandedDevices()).stream()
                 .filter(nic -> !before.contains(nic))
                 .toList();
     }
@@ -143,7 +144,7 @@ final class HotPlug {
                 undo.push(() -> mount(before, disk));
             }
         }
-        for (var nic : ContainerSpecFactory.nics(before.expandedDevices())) {
+        for (var nic : Devices.names("nic", before.expandedDevices())) {
             if (!isSame(before, after, nic)) {
                 var interfaceBefore = launches.attachedNic(before, nic);
                 live.disconnect(handle, interfaceBefore);
@@ -160,7 +161,7 @@ final class HotPlug {
                 undo.push(() -> live.unmount(handle, path(after, disk)));
             }
         }
-        for (var nic : ContainerSpecFactory.nics(after.expandedDevices())) {
+        for (var nic : Devices.names("nic", after.expandedDevices())) {
             if (!isSame(before, after, nic)) {
                 var interfaceAfter = launches.nic(after, nic);
                 live.connect(handle, interfaceAfter);

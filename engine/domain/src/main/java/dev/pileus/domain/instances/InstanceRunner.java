@@ -10,6 +10,7 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers.LiveDevices;
+import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.StaleMount;
@@ -127,7 +128,7 @@ public final class InstanceRunner {
         requireAccess(instance);
         requireAllowed(instance);
         ImageRequirements.check(instance.expandedConfig(), containers::hasCgroupV1);
-        var named = assignNicNames(instance, ContainerSpecFactory.nics(instance.expandedDevices()));
+        var named = assignNicNames(instance, Devices.names("nic", instance.expandedDevices()));
         database.read(reader -> {
             BridgedNics.checkStart(reader, named, other -> power(other).isUp());
             return named;
@@ -276,12 +277,7 @@ public final class InstanceRunner {
     /// Returns whether the instance is running, frozen or only temporarily stopped, and so must be
     /// started after a move.
     public boolean shallBeUp(StoredInstance instance) {
-        return power(instance).isUp() || wasUp(instance);
-    }
-
-    /// Returns whether the recorded last power state is RUNNING.
-    public static boolean wasUp(StoredInstance instance) {
-        return instance.ownSetting(Instance.LAST_POWER).equals(RUNNING);
+        return power(instance).isUp() || instance.wasUp();
     }
 
     /// Returns the handles of the instances that are tracked as running but are missing from the

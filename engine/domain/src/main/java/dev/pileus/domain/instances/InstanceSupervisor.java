@@ -90,7 +90,7 @@ public final class InstanceSupervisor {
                 .filter(InstanceSupervisor::shallStart)
                 .sorted(
                         Comparator.comparingLong((StoredInstance instance) ->
-                                        priority(instance, "boot.autostart.priority"))
+                                        instance.number("boot.autostart.priority"))
                                 .reversed())
                 .collect(Collectors.groupingBy(StoredInstance::project))
                 .values();
@@ -165,7 +165,7 @@ public final class InstanceSupervisor {
     /// Returns `boot.autostart` or, if it is unset, whether the instance was last running.
     public static boolean shallStart(StoredInstance instance) {
         return instance.setting("boot.autostart").isEmpty()
-                ? InstanceRunner.wasUp(instance)
+                ? instance.wasUp()
                 : instance.flag("boot.autostart");
     }
 
@@ -316,7 +316,7 @@ public final class InstanceSupervisor {
                 .forEach(instance ->
                         byPriority
                                 .computeIfAbsent(
-                                        priority(instance, "boot.stop.priority"),
+                                        instance.number("boot.stop.priority"),
                                         priority -> new ArrayList<>())
                                 .add(instance));
         for (var equals : byPriority.values()) {
@@ -345,12 +345,6 @@ public final class InstanceSupervisor {
     /// `boot.host_shutdown_timeout`, 30 seconds by default.
     public static Duration timeout(StoredInstance instance) {
         return Duration.ofSeconds(number(instance, "boot.host_shutdown_timeout", USUAL_TIMEOUT));
-    }
-
-    /// Returns the value of a priority key, 0 by default.
-    public static long priority(StoredInstance instance, String key) {
-        var value = instance.setting(key);
-        return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 
     private static int number(StoredInstance instance, String key, int usual) {

@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.profiles.Devices;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -33,7 +34,7 @@ final class NicNames {
     Map<String, String> addresses(
             Map<String, String> config, Map<String, Map<String, String>> devices) {
         var addresses = new TreeMap<String, String>();
-        for (var nic : ContainerSpecFactory.nics(devices)) {
+        for (var nic : Devices.names("nic", devices)) {
             var key = key(nic, "hwaddr");
             if (!devices.getOrDefault(nic, Map.of()).containsKey("hwaddr")
                     && !config.containsKey(key)) {
@@ -53,7 +54,7 @@ final class NicNames {
         var names = new TreeMap<String, String>();
         var taken = new HashSet<String>();
         var nameless = new ArrayList<String>();
-        for (var nic : ContainerSpecFactory.nics(devices)) {
+        for (var nic : Devices.names("nic", devices)) {
             var name =
                     devices.getOrDefault(nic, Map.of())
                             .getOrDefault("name", config.getOrDefault(key(nic, "name"), ""));

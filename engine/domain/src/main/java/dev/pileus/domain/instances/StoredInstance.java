@@ -111,6 +111,17 @@ public record StoredInstance(
         return Flags.isOn(setting(key));
     }
 
+    /// Returns the value of an integer key in the expanded configuration, or 0 if it is unset.
+    public long number(String key) {
+        var value = setting(key);
+        return value.isEmpty() ? 0 : Long.parseLong(value);
+    }
+
+    /// Returns whether the last recorded power state is running.
+    public boolean wasUp() {
+        return ownSetting(Instance.LAST_POWER).equals("RUNNING");
+    }
+
     /// Returns the request that the placement scriptlet receives when this instance is to be moved.
     public PlacementRequest placementRequest(PlacementRequest.Reason reason) {
         return new PlacementRequest(

@@ -167,8 +167,7 @@ public final class RunningMove {
         var target =
                 database.read(reader -> Instances.find(reader, copy.instance()))
                         .filter(instance -> instance.member() != here.id())
-                        .filter(instance ->
-                                instance.ownSetting(Instance.LAST_POWER).equals("RUNNING"))
+                        .filter(instance -> instance.wasUp())
                         .map(instance -> member(instance.member()))
                         .filter(member -> member.phase() == MemberPhase.CREATED);
         try {

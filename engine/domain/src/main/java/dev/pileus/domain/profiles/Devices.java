@@ -304,4 +304,13 @@ public final class Devices {
     public interface KnownNetworks {
         boolean exists(Reader reader, String project, String network);
     }
+
+    /// Returns the names of the devices of a type, such as `nic`, sorted.
+    public static List<String> names(String type, Map<String, Map<String, String>> devices) {
+        return devices.entrySet().stream()
+                .filter(device -> type.equals(device.getValue().get("type")))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
 }

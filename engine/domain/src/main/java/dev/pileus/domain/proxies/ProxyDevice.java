@@ -7,7 +7,6 @@ import dev.pileus.domain.options.ValueRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,15 +27,6 @@ public record ProxyDevice(
     /// The permission bits and owner of a proxy's listening Unix socket. The UID and GID are those
     /// of the listening side, host or instance.
     public record SocketAccess(int mode, long uid, long gid) {}
-
-    /// Returns the sorted names of the proxy devices.
-    public static List<String> names(Map<String, Map<String, String>> devices) {
-        return new TreeMap<>(devices)
-                .entrySet().stream()
-                        .filter(device -> "proxy".equals(device.getValue().get("type")))
-                        .map(Map.Entry::getKey)
-                        .toList();
-    }
 
     /// Reads and validates the keys of a device.
     ///

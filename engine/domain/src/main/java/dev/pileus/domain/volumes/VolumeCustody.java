@@ -7,7 +7,6 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
@@ -138,7 +137,7 @@ public final class VolumeCustody {
             var now = VolumesService.latest(reader, volume);
             if (SharedPools.isExclusive(reader, now.pool())) {
                 for (var instance : Volumes.usersOn(reader, now.member(), now)) {
-                    if (InstanceRunner.wasUp(instance)) {
+                    if (instance.wasUp()) {
                         throw new ApiException(
                                 409,
                                 "Instance \"%s\" may still use storage volume \"%s\" on member \"%s\", which is offline"
