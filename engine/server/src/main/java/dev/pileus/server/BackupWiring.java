@@ -5,7 +5,7 @@ import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.backups.ExportService;
 import dev.pileus.domain.backups.Exporter;
 import dev.pileus.domain.backups.ImportService;
-import dev.pileus.domain.instances.InstanceDelivery;
+import dev.pileus.domain.instances.creation.InstanceDelivery;
 import dev.pileus.runtime.backups.ArchiveFolder;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;

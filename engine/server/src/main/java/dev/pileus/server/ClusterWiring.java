@@ -8,7 +8,7 @@ import dev.pileus.domain.certificates.MemberTrust.MemberCertificates;
 import dev.pileus.domain.evacuation.EvacuationService;
 import dev.pileus.domain.groups.GroupsService;
 import dev.pileus.domain.groups.GroupsService.GroupUses;
-import dev.pileus.domain.instances.InstanceReferences;
+import dev.pileus.domain.instances.rules.InstanceReferences;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.ClusterService;
 import dev.pileus.domain.members.ClusterSettings.ConfiguredCluster;

@@ -4,7 +4,7 @@ import dev.pileus.domain.copies.CopyOperations;
 import dev.pileus.domain.copies.CopySource;
 import dev.pileus.domain.copies.InstanceCopyTarget;
 import dev.pileus.domain.copies.VolumeCopyTarget;
-import dev.pileus.domain.instances.InstanceDelivery;
+import dev.pileus.domain.instances.creation.InstanceDelivery;
 import dev.pileus.server.copies.DialedSocket;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.routes.CopyRequests;

@@ -14,7 +14,7 @@ import dev.pileus.domain.images.ImageSecrets;
 import dev.pileus.domain.images.ImageUpdates;
 import dev.pileus.domain.images.ImagesService;
 import dev.pileus.domain.images.RemoteImages;
-import dev.pileus.domain.instances.ImageSource;
+import dev.pileus.domain.instances.creation.ImageSource;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.peers.MessageHandlers;

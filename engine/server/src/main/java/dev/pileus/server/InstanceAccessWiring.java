@@ -2,13 +2,13 @@ package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.console.ConsoleService;
 import dev.pileus.domain.instances.exec.ExecService;
 import dev.pileus.domain.instances.files.FilesService;
 import dev.pileus.domain.instances.logs.LogsService;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.runtime.files.ContainerFiles;
 import dev.pileus.runtime.lxc.HostLogs;
 import dev.pileus.runtime.lxc.LxcCommands;

@@ -2,9 +2,9 @@ package dev.pileus.server;
 
 import dev.pileus.api.Flags;
 import dev.pileus.domain.certificates.TrustStore;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.domain.metrics.Metric;
 import dev.pileus.domain.metrics.MetricsService;
 import dev.pileus.domain.metrics.Sample;

@@ -4,7 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
-import dev.pileus.domain.instances.InstanceImport;
+import dev.pileus.domain.instances.creation.InstanceImport;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;

@@ -6,9 +6,9 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.InstancesService;
-import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.lifecycle.InstancesService;
+import dev.pileus.domain.instances.lifecycle.SnapshotsService;
 
 /// Reads this member's instances for exports and for copies to other servers.
 public record InstanceAccess(

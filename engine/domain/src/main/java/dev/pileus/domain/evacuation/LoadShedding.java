@@ -11,10 +11,10 @@ import dev.pileus.domain.evacuation.EvacuationPlanner.EvacuatedInstances.Evacuat
 import dev.pileus.domain.evacuation.MemberLoad.Usage;
 import dev.pileus.domain.evacuation.RebalanceService.Shed;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.PowerState;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.placement.Placement;
 import dev.pileus.domain.placement.Placement.PlacementCandidate;
 import dev.pileus.domain.placement.PlacementService;

@@ -11,7 +11,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.domain.images.ImageOrigins.Origin;
-import dev.pileus.domain.instances.DiskLimits;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;

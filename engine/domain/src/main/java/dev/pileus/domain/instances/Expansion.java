@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /// An instance's expanded configuration and devices. Later profiles override earlier ones, and
 /// local values override all profiles: configuration per key, devices as a whole.
-record Expansion(Map<String, String> config, Map<String, Map<String, String>> devices) {
-    static Expansion of(InstanceUpdate own, List<ProfileUpdate> profiles) {
+public record Expansion(Map<String, String> config, Map<String, Map<String, String>> devices) {
+    public static Expansion of(InstanceUpdate own, List<ProfileUpdate> profiles) {
         var config = new TreeMap<String, String>();
         var devices = new TreeMap<String, Map<String, String>>();
         for (var profile : profiles) {

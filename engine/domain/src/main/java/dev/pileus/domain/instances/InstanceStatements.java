@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Builds the SQL batches that change instances and their snapshots.
-final class InstanceStatements {
+public final class InstanceStatements {
     private static final String INSTANCE =
             "(SELECT id FROM instances WHERE project_id = ? AND name = ?)";
     private static final String SNAPSHOT =
@@ -25,7 +25,7 @@ final class InstanceStatements {
     /// @param member the ID of its member; the batch fails if that no longer accepts instances
     /// @param project the project's row ID
     /// @param profiles the profiles' row IDs, in order
-    static Batch insert(
+    public static Batch insert(
             long member,
             long project,
             String name,
@@ -56,7 +56,7 @@ final class InstanceStatements {
     ///
     /// @param project the row ID of the instance's project
     /// @param profiles the profiles' row IDs, in order
-    static Batch update(
+    public static Batch update(
             StoredInstance instance, long project, InstanceUpdate own, List<Long> profiles) {
         var batch =
                 Batch.builder()
@@ -77,7 +77,7 @@ final class InstanceStatements {
     /// and profiles.
     ///
     /// @param project the row ID of the new project
-    static Batch relocate(
+    public static Batch relocate(
             StoredInstance now, long project, StoredInstance wanted, List<Long> profiles) {
         var renamed =
                 now.relocated(
@@ -159,7 +159,7 @@ final class InstanceStatements {
     }
 
     /// Sets local configuration keys; an empty value removes the key.
-    static Batch set(StoredInstance instance, Map<String, String> keys) {
+    public static Batch set(StoredInstance instance, Map<String, String> keys) {
         var batch = Batch.builder().add(touch(instance));
         new TreeMap<>(keys)
                 .forEach((key, value) -> {
@@ -178,7 +178,7 @@ final class InstanceStatements {
         return batch.build();
     }
 
-    static Batch used(StoredInstance instance, Instant now) {
+    public static Batch used(StoredInstance instance, Instant now) {
         return Batch.builder()
                 .one(
                         "UPDATE instances SET last_use_date = ? WHERE id = ?",
@@ -187,7 +187,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    static Batch rename(StoredInstance instance, String name) {
+    public static Batch rename(StoredInstance instance, String name) {
         return Batch.builder()
                 .add(touch(instance))
                 .one("UPDATE instances SET name = ? WHERE id = ?", name, instance.id())
@@ -195,7 +195,7 @@ final class InstanceStatements {
     }
 
     /// Schedules the rename templates for the next start, unless another trigger is pending.
-    static Batch renamed(StoredInstance instance) {
+    public static Batch renamed(StoredInstance instance) {
         return Batch.builder()
                 .run(
                         """
@@ -212,7 +212,7 @@ final class InstanceStatements {
     }
 
     /// Marks the instance as complete or incomplete.
-    static Batch whole(StoredInstance instance, boolean whole) {
+    public static Batch whole(StoredInstance instance, boolean whole) {
         return Batch.builder()
                 .one(
                         "UPDATE instances SET whole = ?, revision = revision + 1 WHERE id = ?",
@@ -222,7 +222,7 @@ final class InstanceStatements {
     }
 
     /// Marks the instance as incomplete; the batch fails if it has changed or moved.
-    static Batch incomplete(StoredInstance instance) {
+    public static Batch incomplete(StoredInstance instance) {
         return Batch.builder().add(touch(instance)).add(whole(instance, false)).build();
     }
 
@@ -238,7 +238,7 @@ final class InstanceStatements {
     }
 
     /// Deletes the instance's row, unless it is complete or has moved to another member.
-    static Batch deleteIfIncomplete(StoredInstance instance) {
+    public static Batch deleteIfIncomplete(StoredInstance instance) {
         return Batch.builder()
                 .run(
                         "DELETE FROM instances WHERE id = ? AND node_id = ? AND whole = 0",
@@ -248,7 +248,7 @@ final class InstanceStatements {
     }
 
     /// Deletes the instance's row, unless it has moved to another member.
-    static Batch delete(StoredInstance instance) {
+    public static Batch delete(StoredInstance instance) {
         return Batch.builder()
                 .run(
                         "DELETE FROM instances WHERE id = ? AND node_id = ?",
@@ -266,7 +266,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    static Batch snapshot(
+    public static Batch snapshot(
             long instance, String name, InstanceUpdate own, Instant now, Instant expiresAt) {
         var batch =
                 Batch.builder()
@@ -299,14 +299,14 @@ final class InstanceStatements {
         return batch.build();
     }
 
-    static Batch renameSnapshot(StoredInstanceSnapshot snapshot, String name) {
+    public static Batch renameSnapshot(StoredInstanceSnapshot snapshot, String name) {
         return Batch.builder()
                 .add(touch(snapshot))
                 .one("UPDATE instances_snapshots SET name = ? WHERE id = ?", name, snapshot.id())
                 .build();
     }
 
-    static Batch expire(StoredInstanceSnapshot snapshot, Instant expiresAt) {
+    public static Batch expire(StoredInstanceSnapshot snapshot, Instant expiresAt) {
         return Batch.builder()
                 .add(touch(snapshot))
                 .one(
@@ -316,7 +316,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    static Batch deleteSnapshot(StoredInstanceSnapshot snapshot) {
+    public static Batch deleteSnapshot(StoredInstanceSnapshot snapshot) {
         return Batch.builder()
                 .run("DELETE FROM instances_snapshots WHERE id = ?", snapshot.id())
                 .build();

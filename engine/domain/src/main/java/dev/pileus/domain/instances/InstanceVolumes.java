@@ -31,7 +31,7 @@ public final class InstanceVolumes {
         this.copier = copier;
     }
 
-    VolumeCopier copier() {
+    public VolumeCopier copier() {
         return copier;
     }
 
@@ -67,7 +67,7 @@ public final class InstanceVolumes {
     /// the disk of an instance whose member was removed by force, and would be overwritten.
     ///
     /// @throws ApiException 409
-    static void requireNoOrphan(PoolVolume volume) {
+    public static void requireNoOrphan(PoolVolume volume) {
         if (volume.has(PoolFeature.SHARED) && volume.exists()) {
             throw new ApiException(
                     409,
@@ -92,7 +92,7 @@ public final class InstanceVolumes {
     }
 
     /// Returns the root disk's `size`; empty if it has none.
-    static String rootSize(Map<String, Map<String, String>> devices) {
+    public static String rootSize(Map<String, Map<String, String>> devices) {
         return rootDevice(devices).map(devices::get).map(keys -> keys.get("size")).orElse("");
     }
 
@@ -104,13 +104,13 @@ public final class InstanceVolumes {
     /// Returns a custom volume.
     ///
     /// @param owner the project that it belongs to
-    PoolVolume custom(String pool, String owner, String volume) {
+    public PoolVolume custom(String pool, String owner, String volume) {
         return pools.volume(
                 pool, VolumeName.custom(owner.isEmpty() ? Project.DEFAULT : owner, volume));
     }
 
     /// Returns the name of the root disk device.
-    static Optional<String> rootDevice(Map<String, Map<String, String>> devices) {
+    public static Optional<String> rootDevice(Map<String, Map<String, String>> devices) {
         return devices.entrySet().stream()
                 .filter(device -> isRoot(device.getValue()))
                 .map(Map.Entry::getKey)
@@ -135,7 +135,7 @@ public final class InstanceVolumes {
     /// root disk if necessary.
     ///
     /// @param expanded the instance's devices, including those of its profiles
-    static InstanceUpdate rootedOn(
+    public static InstanceUpdate rootedOn(
             String pool, InstanceUpdate own, Map<String, Map<String, String>> expanded) {
         if (rootPool(expanded).equals(pool)) {
             return own;
@@ -150,7 +150,7 @@ public final class InstanceVolumes {
         return own.withDevices(devices);
     }
 
-    static boolean isRoot(Map<String, String> device) {
+    public static boolean isRoot(Map<String, String> device) {
         return "disk".equals(device.get("type"))
                 && "/".equals(device.get("path"))
                 && device.getOrDefault("source", "").isEmpty();

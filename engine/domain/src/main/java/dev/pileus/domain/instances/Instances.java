@@ -42,7 +42,7 @@ public final class Instances {
     ///
     /// @throws ApiException 404 if it was deleted, or has moved to another member or to another
     ///   project, which the caller may have no right to use
-    static StoredInstance latest(Reader reader, StoredInstance instance) {
+    public static StoredInstance latest(Reader reader, StoredInstance instance) {
         var now = latestInAnyProject(reader, instance);
         if (!now.project().equals(instance.project())) {
             throw new ApiException(404, "Instance not found");
@@ -53,7 +53,7 @@ public final class Instances {
     /// Reloads an instance that the caller itself is moving between projects.
     ///
     /// @throws ApiException 404 if it was deleted or has moved to another member
-    static StoredInstance latestInAnyProject(Reader reader, StoredInstance instance) {
+    public static StoredInstance latestInAnyProject(Reader reader, StoredInstance instance) {
         var now =
                 find(reader, instance.id())
                         .orElseThrow(() -> new ApiException(404, "Instance not found"));
@@ -73,7 +73,7 @@ public final class Instances {
     }
 
     /// Counts a project's instances, including incomplete ones.
-    static int count(Reader reader, StoredProject project) {
+    public static int count(Reader reader, StoredProject project) {
         return Math.toIntExact(
                 reader.select(
                                 "SELECT count(*) AS number FROM instances WHERE project_id = ?",

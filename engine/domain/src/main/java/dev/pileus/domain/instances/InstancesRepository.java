@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads instances from the database, with their configuration, devices and profiles.
-final class InstancesRepository {
+public final class InstancesRepository {
     private static final String ROWS =
             """
             SELECT i.*, o.name AS project, n.name AS location
@@ -65,7 +65,7 @@ final class InstancesRepository {
                 .findFirst();
     }
 
-    static Optional<StoredInstance> find(Reader reader, long id) {
+    public static Optional<StoredInstance> find(Reader reader, long id) {
         return load(reader, "id = ?", id).stream().findFirst();
     }
 

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 public interface Pids {
     /// Returns the host PID of a container's init process, or empty if the container is stopped.
     ///
-    /// @param handle the handle of the [HostedInstance]
+    /// @param handle the handle of the `HostedInstance`
     OptionalLong pid(String handle);
 
     /// Checks that the container has not stopped since its PID was read, since another instance may

@@ -49,7 +49,7 @@ public final class Restrictions {
     /// current values, since they decide which member an instance returns to and whether it starts.
     ///
     /// @param present the current keys
-    static Map<String, String> withServerKeys(
+    public static Map<String, String> withServerKeys(
             Map<String, String> wanted, Map<String, String> present) {
         if (Caller.current().map(Caller::isUnrestricted).orElse(true)) {
             return wanted;
@@ -67,7 +67,7 @@ public final class Restrictions {
     /// Checks the expanded configuration and devices against the restrictions.
     ///
     /// @throws ApiException 403
-    void check(Map<String, String> config, Map<String, Map<String, String>> devices) {
+    public void check(Map<String, String> config, Map<String, Map<String, String>> devices) {
         if (!restricted) {
             return;
         }
@@ -140,7 +140,7 @@ public final class Restrictions {
     /// Returns the host directory that a disk's source must stay in, also after resolving links.
     ///
     /// @throws ApiException 403 if the source lies elsewhere
-    Path within(String disk, Path source) {
+    public Path within(String disk, Path source) {
         var paths = restricted ? word("devices.disk.paths", "") : "";
         if (paths.isEmpty()) {
             return Path.of("/");
@@ -178,7 +178,7 @@ public final class Restrictions {
     /// Checks that the project allows member targeting. Unrestricted callers may always target.
     ///
     /// @throws ApiException 403
-    void checkTarget() {
+    public void checkTarget() {
         var mayDoAll = Caller.current().map(Caller::isUnrestricted).orElse(true);
         if (restricted && !mayDoAll && !is("cluster.target", ALLOW)) {
             throw new ApiException(403, "This project doesn't allow cluster member targeting");

@@ -17,23 +17,23 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /// Reads snapshots, oldest first.
-final class SnapshotsRepository {
+public final class SnapshotsRepository {
     private static final TypeReference<List<String>> NAMES = new TypeReference<>() {};
 
     private SnapshotsRepository() {}
 
-    static List<StoredInstanceSnapshot> all(Reader reader, StoredInstance instance) {
+    public static List<StoredInstanceSnapshot> all(Reader reader, StoredInstance instance) {
         return load(reader, "instance_id = ?", instance.id());
     }
 
-    static Optional<StoredInstanceSnapshot> find(
+    public static Optional<StoredInstanceSnapshot> find(
             Reader reader, StoredInstance instance, String name) {
         return load(reader, "instance_id = ? AND name = ?", instance.id(), name).stream()
                 .findFirst();
     }
 
     /// Returns the expired snapshots of the instances on a member.
-    static List<StoredInstanceSnapshot> expired(Reader reader, long member, Instant now) {
+    public static List<StoredInstanceSnapshot> expired(Reader reader, long member, Instant now) {
         return load(
                         reader,
                         "expiry_date <> '' AND instance_id IN (SELECT id FROM instances WHERE node_id = ?)",

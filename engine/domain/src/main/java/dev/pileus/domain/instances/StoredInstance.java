@@ -45,7 +45,7 @@ public record StoredInstance(
         return handle(project, name);
     }
 
-    static String handle(String project, String name) {
+    public static String handle(String project, String name) {
         return project.equals(Project.DEFAULT) ? name : project + "_" + name;
     }
 
@@ -53,13 +53,13 @@ public record StoredInstance(
         return url(project, name);
     }
 
-    static String url(String project, String name) {
+    public static String url(String project, String name) {
         return Urls.in(project, "instances", name);
     }
 
     /// Returns a copy without configuration and devices, so that operations waiting for the
     /// instance's lock do not keep them in memory.
-    StoredInstance reference() {
+    public StoredInstance reference() {
         return new StoredInstance(
                 id,
                 project,
@@ -78,7 +78,7 @@ public record StoredInstance(
     }
 
     /// Returns a copy with another project, name and configuration.
-    StoredInstance relocated(
+    public StoredInstance relocated(
             String newProject, String newName, InstanceUpdate newOwn, Expansion expansion) {
         return new StoredInstance(
                 id,

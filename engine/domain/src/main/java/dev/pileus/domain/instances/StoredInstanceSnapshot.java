@@ -20,7 +20,7 @@ public record StoredInstanceSnapshot(
         long revision) {
     /// Returns the API representation. Profile values are not stored, so the expanded configuration
     /// and devices equal the local ones.
-    InstanceSnapshot shown() {
+    public InstanceSnapshot shown() {
         return new InstanceSnapshot(
                 name,
                 content.architecture(),

@@ -2,7 +2,7 @@ package dev.pileus.domain.metrics;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.caller.Caller;
-import dev.pileus.domain.instances.HostedInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -9,11 +9,11 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.DeviceChecks;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.power.InstanceRunner;
+import dev.pileus.domain.instances.rules.DeviceChecks;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
@@ -194,7 +194,7 @@ public final class InstanceMigration {
 
     /// Restores the name of the source volume after a failed migration, if the instance is still on
     /// this member. If the database is unreachable, the volume keeps its temporary name for
-    /// [dev.pileus.domain.instances.InstanceRecovery] to resolve.
+    /// [dev.pileus.domain.instances.lifecycle.InstanceRecovery] to resolve.
     private void putBack(Held held, StoredInstance instance) {
         try {
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))

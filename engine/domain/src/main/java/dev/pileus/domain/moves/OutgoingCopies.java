@@ -1,10 +1,10 @@
 package dev.pileus.domain.moves;
 
 import dev.pileus.api.InstanceSnapshot;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceVolumes;
-import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.lifecycle.SnapshotsService;
+import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.moves.IncomingCopies.ReceiveFiles;
 import dev.pileus.domain.moves.InstanceMigration.Shutdown;

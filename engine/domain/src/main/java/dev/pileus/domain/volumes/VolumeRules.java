@@ -6,7 +6,7 @@ import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.config.Expiry;
-import dev.pileus.domain.instances.DiskLimits;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;

@@ -4,6 +4,8 @@ import static dev.pileus.domain.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.InstanceUpdate;
+import dev.pileus.domain.instances.rules.BridgedNics;
+import dev.pileus.domain.instances.rules.InstanceRules;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.pileus.database.Batch;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.instances.files.FilesService;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Containers that only remember what they are.
-final class FakeContainers implements Containers {
+public final class FakeContainers implements Containers {
     final Map<String, PowerState> up = new ConcurrentHashMap<>();
-    final List<ContainerSpec> launches = new CopyOnWriteArrayList<>();
+    public final List<ContainerSpec> launches = new CopyOnWriteArrayList<>();
 
     /// Those whose init does not end when asked to.
     final Set<String> stubborn = ConcurrentHashMap.newKeySet();

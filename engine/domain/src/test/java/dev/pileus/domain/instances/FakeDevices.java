@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Devices that only remember what is done with them.
-final class FakeDevices implements LiveDevices {
+public final class FakeDevices implements LiveDevices {
     /// In order.
-    final List<String> done = new ArrayList<>();
+    public final List<String> done = new ArrayList<>();
 
     /// Targets of disks and names of interfaces that are refused.
-    final Set<String> refused = new HashSet<>();
+    public final Set<String> refused = new HashSet<>();
 
     /// The names of the open proxies.
-    final Set<String> proxies = ConcurrentHashMap.newKeySet();
+    public final Set<String> proxies = ConcurrentHashMap.newKeySet();
 
     @Override
     public void mount(String handle, ContainerSpec.Mount mount) {

@@ -3,6 +3,8 @@ package dev.pileus.domain.instances;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.InstanceUpdate;
+import dev.pileus.domain.instances.creation.ImportedInstance;
+import dev.pileus.domain.instances.creation.InstanceImport;
 import dev.pileus.domain.operations.Progress;
 import java.nio.file.Path;
 import java.util.List;

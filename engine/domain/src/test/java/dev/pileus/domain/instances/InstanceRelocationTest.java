@@ -10,6 +10,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.domain.ForgetfulDatabase;
 import dev.pileus.domain.caller.Caller;
+import dev.pileus.domain.instances.lifecycle.InstanceRelocation;
 import dev.pileus.domain.storage.PlainVolumes;
 import java.io.IOException;
 import java.nio.file.Files;

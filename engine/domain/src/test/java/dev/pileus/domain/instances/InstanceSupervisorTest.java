@@ -12,6 +12,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.domain.OtherDatabase;
+import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName;

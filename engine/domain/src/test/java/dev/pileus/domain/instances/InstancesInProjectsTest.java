@@ -7,6 +7,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.database.Batch;
 import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.instances.rules.InstanceReferences;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.ProfilesService;
 import dev.pileus.domain.projects.ProjectsService;

@@ -8,6 +8,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Decision;
 import dev.pileus.domain.instances.InstanceLists.RecursionDepth;
+import dev.pileus.domain.instances.rules.DeviceChecks;
+import dev.pileus.domain.instances.rules.InstanceReferences;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -9,6 +9,7 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.database.Batch;
+import dev.pileus.domain.instances.rules.InstanceReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

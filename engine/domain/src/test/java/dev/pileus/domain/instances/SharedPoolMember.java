@@ -20,6 +20,7 @@ import dev.pileus.domain.evacuation.ReceivingMember;
 import dev.pileus.domain.evacuation.Restoration;
 import dev.pileus.domain.evacuation.StaleMountCleanup;
 import dev.pileus.domain.evacuation.TakeoverService;
+import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
 import dev.pileus.domain.members.ClusterSettings.ConfiguredCluster;
 import dev.pileus.domain.members.Liveness;
 import dev.pileus.domain.members.MaintenanceService;

@@ -17,7 +17,26 @@ import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.instances.ImageSource.BaseImage;
+import dev.pileus.domain.instances.creation.CreationService;
+import dev.pileus.domain.instances.creation.ImageSource;
+import dev.pileus.domain.instances.creation.ImageSource.BaseImage;
+import dev.pileus.domain.instances.creation.ImageVolumes;
+import dev.pileus.domain.instances.creation.InstanceBuilder;
+import dev.pileus.domain.instances.creation.InstanceDelivery;
+import dev.pileus.domain.instances.creation.InstanceDraftFactory;
+import dev.pileus.domain.instances.creation.InstanceReservation;
+import dev.pileus.domain.instances.creation.RebuildService;
+import dev.pileus.domain.instances.creation.RootVolumeFiller;
+import dev.pileus.domain.instances.lifecycle.InstanceRecovery;
+import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
+import dev.pileus.domain.instances.lifecycle.InstancesService;
+import dev.pileus.domain.instances.lifecycle.SnapshotsService;
+import dev.pileus.domain.instances.power.ContainerSpecFactory;
+import dev.pileus.domain.instances.power.InstanceRemoval;
+import dev.pileus.domain.instances.power.InstanceRunner;
+import dev.pileus.domain.instances.power.PowerService;
+import dev.pileus.domain.instances.rules.DeviceChecks;
+import dev.pileus.domain.instances.rules.DiskSources;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.ClusterSettings.ConfiguredCluster;
 import dev.pileus.domain.members.Liveness;
@@ -48,8 +67,8 @@ import java.util.function.Function;
 
 /// Instances on one member, with a pool `local`, an image `busybox` and containers that only
 /// pretend.
-final class TestServer implements AutoCloseable {
-    static final Map<String, Map<String, String>> ROOT =
+public final class TestServer implements AutoCloseable {
+    public static final Map<String, Map<String, String>> ROOT =
             Map.of("root", Map.of("type", "disk", "path", "/", "pool", "local"));
 
     /// An image that fails half way through unpacking.
@@ -58,25 +77,25 @@ final class TestServer implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     final Clock clock = new Clock();
-    final FakeContainers containers = new FakeContainers();
-    final FakeDevices devices = new FakeDevices();
+    public final FakeContainers containers = new FakeContainers();
+    public final FakeDevices devices = new FakeDevices();
 
     /// When templates were to be written, for whom.
     final List<String> occasions = new CopyOnWriteArrayList<>();
 
-    final LocalDatabase database;
-    final KeyedLocks work = new KeyedLocks();
-    final ThisMember here;
+    public final LocalDatabase database;
+    public final KeyedLocks work = new KeyedLocks();
+    public final ThisMember here;
     final OperationsService operations;
     final InstanceLists lists;
-    final InstancesService instances;
+    public final InstancesService instances;
     final PowerService power;
     final SnapshotsService snapshots;
-    final CreationService creation;
+    public final CreationService creation;
     final InstanceSupervisor keeper;
     final RebuildService rebuilds;
     final DeviceChecks checks;
-    final ContainerSpecFactory launches;
+    public final ContainerSpecFactory launches;
     final EventHub events;
     final InstanceVolumes volumes;
     final Path pool;
@@ -90,7 +109,7 @@ final class TestServer implements AutoCloseable {
         this(folder, database, here, PlainVolumes.in(folder));
     }
 
-    TestServer(Path folder, LocalDatabase database, ThisMember here, LocalPools pools) {
+    public TestServer(Path folder, LocalDatabase database, ThisMember here, LocalPools pools) {
         this.database = database;
         this.here = here;
         pool = folder.resolve("local");
@@ -191,12 +210,12 @@ final class TestServer implements AutoCloseable {
                                 database, here, containers, work, volumes, removal, clock));
     }
 
-    static TestServer standalone(Path folder) {
+    public static TestServer standalone(Path folder) {
         return new TestServer(folder, TestDatabase.standalone(folder), ThisMember.standalone());
     }
 
     /// The first of the members named.
-    static TestServer first(Path folder, String... members) {
+    public static TestServer first(Path folder, String... members) {
         var database = TestDatabase.cluster(folder, members);
         return new TestServer(folder, database, TestDatabase.member(1, members[0]));
     }
@@ -214,7 +233,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /// Made from the image.
-    static NewInstance wanted(String name, Map<String, String> config) {
+    public static NewInstance wanted(String name, Map<String, String> config) {
         return wanted(name, config, ROOT);
     }
 
@@ -257,7 +276,7 @@ final class TestServer implements AutoCloseable {
                 false);
     }
 
-    StoredInstance create(String name, Map<String, String> config) {
+    public StoredInstance create(String name, Map<String, String> config) {
         return create(wanted(name, config));
     }
 
@@ -268,7 +287,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /// Asks for a change, and tells why it failed.
-    String change(StoredInstance instance, String action, boolean force) {
+    public String change(StoredInstance instance, String action, boolean force) {
         return end(power.change(instance, new InstanceStateChange(action, 1, force, false))).err();
     }
 
@@ -287,7 +306,7 @@ final class TestServer implements AutoCloseable {
         return ended;
     }
 
-    StoredInstance again(StoredInstance instance) {
+    public StoredInstance again(StoredInstance instance) {
         return instances.find(instance.project(), instance.name());
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.caller.Caller.Trust;
-import dev.pileus.domain.instances.HostedInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

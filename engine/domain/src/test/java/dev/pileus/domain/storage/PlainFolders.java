@@ -1,7 +1,7 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.RootVolumeFiller;
+import dev.pileus.domain.instances.creation.RootVolumeFiller;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

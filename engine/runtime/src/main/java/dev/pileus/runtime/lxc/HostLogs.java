@@ -1,8 +1,8 @@
 package dev.pileus.runtime.lxc;
 
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.exec.ExecService.RecordedOutput;
 import dev.pileus.domain.instances.logs.LogsService.LogFolders;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

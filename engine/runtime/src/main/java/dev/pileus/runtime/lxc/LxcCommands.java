@@ -1,12 +1,12 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.console.ConsoleService.Consoles;
 import dev.pileus.domain.instances.exec.ExecService.Commands;
 import dev.pileus.domain.instances.exec.ExecService.ExecCommand;
 import dev.pileus.domain.instances.exec.Execution;
 import dev.pileus.domain.instances.exec.Execution.Stdio;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.HostProcess;
 import dev.pileus.runtime.posix.HostProcess.StandardStreams;

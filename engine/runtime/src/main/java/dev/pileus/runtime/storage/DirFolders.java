@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.RootVolumeFiller.RootFolders;
+import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;

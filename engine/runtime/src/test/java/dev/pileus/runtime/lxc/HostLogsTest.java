@@ -2,7 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.domain.instances.HostedInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.HostedInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

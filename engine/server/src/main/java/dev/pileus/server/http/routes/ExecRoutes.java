@@ -2,10 +2,10 @@ package dev.pileus.server.http.routes;
 
 import dev.pileus.api.InstanceExec;
 import dev.pileus.api.InstanceExec.InstanceConsole;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.console.ConsoleService;
 import dev.pileus.domain.instances.exec.ExecService;
 import dev.pileus.domain.instances.logs.LogsService;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;

@@ -1,7 +1,6 @@
 package dev.pileus.server.http.routes;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.files.FileChange;
 import dev.pileus.domain.instances.files.FileEntry;
 import dev.pileus.domain.instances.files.FileEntry.FileKind;
@@ -10,6 +9,7 @@ import dev.pileus.domain.instances.files.FileTree;
 import dev.pileus.domain.instances.files.FileTree.FileOpenMode;
 import dev.pileus.domain.instances.files.FilesService;
 import dev.pileus.domain.instances.files.FilesService.Done;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.ClientPlaces;

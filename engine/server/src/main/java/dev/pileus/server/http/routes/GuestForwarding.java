@@ -1,8 +1,8 @@
 package dev.pileus.server.http.routes;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable.RouteHandler;

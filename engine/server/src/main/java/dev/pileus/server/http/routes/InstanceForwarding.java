@@ -1,7 +1,7 @@
 package dev.pileus.server.http.routes;
 
-import dev.pileus.domain.instances.InstancesService;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.lifecycle.InstancesService;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Request;

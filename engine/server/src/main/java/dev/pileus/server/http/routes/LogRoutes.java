@@ -1,7 +1,7 @@
 package dev.pileus.server.http.routes;
 
-import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.logs.LogsService;
+import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;

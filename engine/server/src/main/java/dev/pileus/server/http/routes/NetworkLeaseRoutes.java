@@ -1,7 +1,7 @@
 package dev.pileus.server.http.routes;
 
 import dev.pileus.api.Network.NetworkLease;
-import dev.pileus.domain.instances.InstancesService;
+import dev.pileus.domain.instances.lifecycle.InstancesService;
 import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;

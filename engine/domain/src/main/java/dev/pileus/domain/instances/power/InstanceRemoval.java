@@ -1,0 +1,82 @@
+package dev.pileus.domain.instances.power;
+
+import dev.pileus.database.Database;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.instances.Containers;
+import dev.pileus.domain.instances.InstanceStatements;
+import dev.pileus.domain.instances.InstanceVolumes;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName.Purpose;
+
+/// Deletes instances on this member. The row is deleted last, so that an interrupted deletion is
+/// completed when the member restarts.
+public final class InstanceRemoval {
+    private final Database database;
+    private final Containers containers;
+    private final InstanceVolumes volumes;
+    private final EventHub events;
+    private final KeyedLocks work;
+
+    public InstanceRemoval(
+            Database database,
+            Containers containers,
+            InstanceVolumes volumes,
+            EventHub events,
+            KeyedLocks work) {
+        this.database = database;
+        this.containers = containers;
+        this.volumes = volumes;
+        this.events = events;
+        this.work = work;
+    }
+
+    /// Deletes a stopped instance and publishes `instance-deleted`.
+    public void remove(Held held, StoredInstance instance) {
+        database.change(reader ->
+                InstanceStatements.incomplete(Instances.latestInAnyProject(reader, instance)));
+        undo(held, instance);
+        events.publish(
+                LifecycleEvent.of("instance-deleted", instance.url()).in(instance.project()));
+    }
+
+    /// Deletes an incomplete instance without publishing an event.
+    public void undo(Held held, StoredInstance instance) {
+        var now = database.readLatest(reader -> Instances.find(reader, instance.id()));
+        if (now.filter(found -> found.member() != instance.member()).isPresent()
+                && volumes.of(instance).has(PoolFeature.SHARED)) {
+            // Deletes nothing: the instance has moved to another member, which uses the same volume
+            // on the shared pool.
+            return;
+        }
+        if (now.isPresent()) {
+            clear(instance);
+        } else {
+            // Deletes only the temporary volumes: the instance's row is gone, so its name may
+            // belong to another instance.
+            clearUnfinished(instance, volumes.of(instance));
+        }
+        database.change(reader -> InstanceStatements.delete(instance));
+        work.forget(held.row());
+    }
+
+    /// Deletes the instance's files from this host, but not its row.
+    private void clear(StoredInstance instance) {
+        var volume = volumes.of(instance);
+        clearUnfinished(instance, volume);
+        volume.delete();
+        containers.forget(instance.handle());
+    }
+
+    /// Deletes the temporary volumes, which are named after the row ID.
+    private void clearUnfinished(StoredInstance instance, PoolVolume volume) {
+        for (var purpose : Purpose.values()) {
+            volume.temporary(purpose, instance.id()).delete();
+        }
+    }
+}

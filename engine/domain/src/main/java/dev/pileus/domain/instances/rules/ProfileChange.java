@@ -1,0 +1,92 @@
+package dev.pileus.domain.instances.rules;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.instances.Expansion;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.profiles.Devices;
+import dev.pileus.domain.profiles.Profiles;
+import dev.pileus.domain.projects.Feature;
+import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.projects.StoredProject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Validates a profile update against the instances that use the profile, and against their
+/// projects' restrictions and limits.
+final class ProfileChange {
+    private static final ProfileUpdate NOTHING = new ProfileUpdate("", Map.of(), Map.of());
+
+    private final Reader reader;
+    private final long profile;
+    private final ProfileUpdate wanted;
+
+    private ProfileChange(Reader reader, long profile, ProfileUpdate wanted) {
+        this.reader = reader;
+        this.profile = profile;
+        this.wanted = wanted;
+    }
+
+    /// Validates the update for all projects.
+    ///
+    /// @param profile the profile's row ID
+    /// @return guards to write with the update, so that an instance created concurrently with the
+    ///   profile is counted against the limits
+    /// @throws ApiException 400 if an instance would be invalid or a limit exceeded, 403 if a
+    ///   project forbids the result
+    static Batch check(Reader reader, long profile, ProfileUpdate wanted) {
+        var change = new ProfileChange(reader, profile, wanted);
+        var claims = Batch.builder();
+        for (var project : Projects.all(reader)) {
+            change.check(project);
+            claims.add(project.claimRoom());
+        }
+        return claims.build();
+    }
+
+    private void check(StoredProject project) {
+        var owner = Projects.owner(reader, project.name(), Feature.PROFILES);
+        var profiles = new LinkedHashMap<StoredInstance, List<Long>>();
+        for (var instance : Instances.in(reader, project.name())) {
+            profiles.put(instance, Profiles.ids(reader, owner, instance.own().profiles()));
+        }
+        if (profiles.values().stream().noneMatch(ids -> ids.contains(profile))) {
+            return;
+        }
+        var contents =
+                Profiles.contents(
+                        reader, profiles.values().stream().flatMap(List::stream).toList());
+        contents.put(profile, wanted);
+        var shares = new ArrayList<ProjectLimits.Share>();
+        var roots = new ArrayList<DiskLimits.Claim>();
+        profiles.forEach((instance, ids) -> {
+            var used = ids.stream().map(id -> contents.getOrDefault(id, NOTHING)).toList();
+            var expansion = Expansion.of(instance.own(), used);
+            shares.add(new ProjectLimits.Share(instance.name(), expansion.config()));
+            roots.add(DiskLimits.Claim.root(instance.name(), expansion.devices()));
+            if (ids.contains(profile)) {
+                requirePossible(project, instance, expansion);
+            }
+        });
+        ProjectLimits.of(project).check(shares);
+        DiskLimits.of(reader, project).checkRoots(roots);
+    }
+
+    private static void requirePossible(
+            StoredProject project, StoredInstance instance, Expansion expansion) {
+        try {
+            InstanceRules.requirePossible(project, expansion);
+            Devices.requireDistinct(expansion.devices());
+        } catch (ApiException e) {
+            throw new ApiException(
+                    e.status(),
+                    "Instance \"%s\" in project \"%s\" cannot have that: %s"
+                            .formatted(instance.name(), instance.project(), e.text()));
+        }
+    }
+}
