@@ -1,6 +1,8 @@
 package dev.pileus.desktop;
 
 import dev.pileus.api.Json;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.map.MapView;
 import dev.pileus.desktop.shell.Pill;

@@ -1,6 +1,7 @@
 package dev.pileus.desktop;
 
 import dev.pileus.desktop.Startup.StartException;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;

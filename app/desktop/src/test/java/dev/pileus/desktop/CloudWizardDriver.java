@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CloudSpec;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cloud.DiskUses.Use;
 import java.time.Duration;
 import java.util.Locale;

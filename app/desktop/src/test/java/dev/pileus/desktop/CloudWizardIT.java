@@ -8,6 +8,7 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.Notice;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cloud.DiskUses.Use;
 import dev.pileus.model.cloud.FakeLan;
 import dev.pileus.model.text.Language;

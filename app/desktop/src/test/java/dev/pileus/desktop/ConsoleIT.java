@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Console.RememberedLook;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;

@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.ImageServer;

@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.Endpoint;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.IdentityChoice;

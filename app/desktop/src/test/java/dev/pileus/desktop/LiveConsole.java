@@ -6,6 +6,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;

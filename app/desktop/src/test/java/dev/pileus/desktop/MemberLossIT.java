@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.Endpoint;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.theme.Swatch;
 import dev.pileus.desktop.theme.Theme;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.connections.Opening;

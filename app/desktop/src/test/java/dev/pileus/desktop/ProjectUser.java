@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;

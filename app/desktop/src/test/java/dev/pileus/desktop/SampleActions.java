@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

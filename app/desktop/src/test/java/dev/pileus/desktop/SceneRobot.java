@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.javafx.tk.Toolkit;
+import dev.pileus.desktop.base.FxThread;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.scriptlet.ScriptletSetup;

@@ -1,6 +1,7 @@
 package dev.pileus.desktop;
 
 import com.techsenger.jeditermfx.ui.TerminalPanel;
+import dev.pileus.desktop.base.FxThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.desktop.base.FxThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

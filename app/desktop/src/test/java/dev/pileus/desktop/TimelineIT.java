@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;

@@ -2,7 +2,7 @@ package dev.pileus.tooling;
 
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;

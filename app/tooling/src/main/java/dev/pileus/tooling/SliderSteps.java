@@ -1,7 +1,7 @@
 package dev.pileus.tooling;
 
 import dev.pileus.desktop.ConsoleDriver;
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.View;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;

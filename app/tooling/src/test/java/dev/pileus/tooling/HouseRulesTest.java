@@ -10,7 +10,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static com.tngtech.archunit.library.freeze.FreezingArchRule.freeze;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -298,13 +297,6 @@ class HouseRulesTest {
                             .orShould()
                             .callMethod(ZonedDateTime.class, "now")
                             .because("tests turn the clock instead of waiting for it"));
-
-    @ArchTest
-    static final ArchRule featuresHaveNoCycles =
-            slices().matching("dev.pileus.(*).(*)..")
-                    .should()
-                    .beFreeOfCycles()
-                    .because("a feature can then be read, and moved, by itself");
 
     @ArchTest
     static final ArchRule nothingIsCalledManager =

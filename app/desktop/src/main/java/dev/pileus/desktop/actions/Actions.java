@@ -1,6 +1,6 @@
 package dev.pileus.desktop.actions;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

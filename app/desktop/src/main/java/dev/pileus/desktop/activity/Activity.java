@@ -1,10 +1,10 @@
 package dev.pileus.desktop.activity;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.activity;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.desktop.activity.Activity.PastEvent;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.history.History;

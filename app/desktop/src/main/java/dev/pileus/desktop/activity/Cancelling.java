@@ -1,9 +1,9 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.api.Operation;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.ErrorTexts;

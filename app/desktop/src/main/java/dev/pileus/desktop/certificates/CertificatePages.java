@@ -1,7 +1,7 @@
 package dev.pileus.desktop.certificates;
 
 import dev.pileus.client.remotes.Remote;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Page;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Way;
 import dev.pileus.desktop.wizards.CheckList;

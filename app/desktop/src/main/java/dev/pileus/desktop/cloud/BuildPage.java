@@ -3,7 +3,7 @@ package dev.pileus.desktop.cloud;
 import static dev.pileus.desktop.cloud.CloudNodes.column;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.BuildProgress;

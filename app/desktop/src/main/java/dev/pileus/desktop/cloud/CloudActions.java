@@ -1,8 +1,8 @@
 package dev.pileus.desktop.cloud;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;

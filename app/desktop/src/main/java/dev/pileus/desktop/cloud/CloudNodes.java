@@ -1,6 +1,6 @@
 package dev.pileus.desktop.cloud;
 
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;

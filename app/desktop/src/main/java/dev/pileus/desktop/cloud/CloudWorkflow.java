@@ -2,9 +2,9 @@ package dev.pileus.desktop.cloud;
 
 import dev.pileus.cloud.plan.CloudBuild;
 import dev.pileus.cloud.plan.Survey;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.cloud.BuildProgress;

@@ -6,8 +6,8 @@ import static dev.pileus.desktop.theme.internal.Widgets.label;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.cloud.DiskChoice;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudChoices;

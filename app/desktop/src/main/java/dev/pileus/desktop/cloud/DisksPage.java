@@ -2,7 +2,7 @@ package dev.pileus.desktop.cloud;
 
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;

@@ -6,7 +6,7 @@ import static dev.pileus.desktop.cloud.CloudNodes.link;
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.ServerRow;

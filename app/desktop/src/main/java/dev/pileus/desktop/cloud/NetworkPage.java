@@ -5,7 +5,7 @@ import static dev.pileus.desktop.cloud.CloudNodes.id;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.CloudSpec.Network.Kind;
 import dev.pileus.cloud.HostReport;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;

@@ -4,7 +4,7 @@ import static dev.pileus.desktop.theme.internal.Widgets.gap;
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.ServerSearch;

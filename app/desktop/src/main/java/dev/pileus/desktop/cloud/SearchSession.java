@@ -1,9 +1,9 @@
 package dev.pileus.desktop.cloud;
 
 import dev.pileus.cloud.plan.FoundServer;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.cloud.NearbyServers;
 import dev.pileus.model.cloud.NoticeTexts;
 import dev.pileus.model.cloud.ServerSearch;

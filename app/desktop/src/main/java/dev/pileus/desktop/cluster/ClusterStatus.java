@@ -1,7 +1,7 @@
 package dev.pileus.desktop.cluster;
 
 import dev.pileus.api.Project;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Problem;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.cluster;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

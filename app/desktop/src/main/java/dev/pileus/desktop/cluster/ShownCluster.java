@@ -1,6 +1,6 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.ClusterImage;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.ReadOnlyObjectProperty;

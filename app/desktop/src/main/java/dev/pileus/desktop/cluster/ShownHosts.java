@@ -1,8 +1,8 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.figures.MemberHost;
 import dev.pileus.model.figures.MemberHosts;
 import dev.pileus.model.store.ClusterImage;

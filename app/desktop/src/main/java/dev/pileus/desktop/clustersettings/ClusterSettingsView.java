@@ -1,7 +1,7 @@
 package dev.pileus.desktop.clustersettings;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;

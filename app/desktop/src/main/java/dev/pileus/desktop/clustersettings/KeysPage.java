@@ -3,7 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import static dev.pileus.desktop.clustersettings.SettingsForm.label;
 import static dev.pileus.desktop.clustersettings.SettingsForm.link;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.wizards.Form;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.clustersettings;
 
 import static dev.pileus.desktop.clustersettings.SettingsForm.label;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.ServerKeys;

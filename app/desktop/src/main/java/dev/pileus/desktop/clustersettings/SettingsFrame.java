@@ -1,6 +1,6 @@
 package dev.pileus.desktop.clustersettings;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.Form;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.clustersettings;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.settings.ServerKeys;

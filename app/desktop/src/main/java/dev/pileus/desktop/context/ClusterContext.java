@@ -2,9 +2,9 @@ package dev.pileus.desktop.context;
 
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.shell.Shell;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.definitions;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;

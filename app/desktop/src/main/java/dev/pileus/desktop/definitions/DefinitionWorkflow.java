@@ -2,8 +2,8 @@ package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.Flags;
 import dev.pileus.client.ServerApi;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;

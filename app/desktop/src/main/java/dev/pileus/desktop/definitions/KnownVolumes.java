@@ -1,7 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.cluster.EntitySource.Thing;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.definitions.PoolVolumes;

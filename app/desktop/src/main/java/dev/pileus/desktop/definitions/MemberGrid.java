@@ -1,7 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.Flags;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.definitions;
 import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.api.Network.NetworkState;
 import dev.pileus.client.ClientException;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;

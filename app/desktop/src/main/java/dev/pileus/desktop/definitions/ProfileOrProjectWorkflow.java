@@ -1,7 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.Project;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.exports.ExportActions;

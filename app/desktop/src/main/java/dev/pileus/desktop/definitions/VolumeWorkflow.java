@@ -3,7 +3,7 @@ package dev.pileus.desktop.definitions;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.figures;
 
 import dev.pileus.api.Instance;
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;

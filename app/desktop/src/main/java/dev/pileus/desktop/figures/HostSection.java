@@ -1,6 +1,6 @@
 package dev.pileus.desktop.figures;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownHosts;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.wizards.FactTable;

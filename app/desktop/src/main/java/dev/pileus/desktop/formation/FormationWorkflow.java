@@ -3,7 +3,7 @@ package dev.pileus.desktop.formation;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.groups;
 
 import dev.pileus.api.ClusterGroup;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;

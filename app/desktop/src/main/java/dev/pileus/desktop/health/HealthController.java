@@ -1,6 +1,6 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.health.CheckCode;

@@ -1,8 +1,7 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
@@ -10,6 +9,7 @@ import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;

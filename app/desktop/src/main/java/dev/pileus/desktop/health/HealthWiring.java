@@ -1,6 +1,6 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.WindowNotice;

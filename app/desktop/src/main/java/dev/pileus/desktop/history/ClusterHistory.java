@@ -1,9 +1,9 @@
 package dev.pileus.desktop.history;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;

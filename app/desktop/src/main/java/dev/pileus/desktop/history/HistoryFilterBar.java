@@ -1,6 +1,6 @@
 package dev.pileus.desktop.history;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistorySubject.Kind;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.history;
 
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryPager;

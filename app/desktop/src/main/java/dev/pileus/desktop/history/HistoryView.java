@@ -1,8 +1,8 @@
 package dev.pileus.desktop.history;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.activity.ActivityFeed;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;

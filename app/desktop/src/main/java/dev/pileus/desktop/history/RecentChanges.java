@@ -1,6 +1,6 @@
 package dev.pileus.desktop.history;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.ToneStyle;

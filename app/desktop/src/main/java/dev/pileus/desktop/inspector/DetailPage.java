@@ -1,8 +1,8 @@
 package dev.pileus.desktop.inspector;
 
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.Entity;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.inspector;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.inspector.Facts.Fact;
 import dev.pileus.desktop.theme.ToneStyle;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.inspector;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.instances;
 
 import dev.pileus.client.FileCalls;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.instances.TextFile.Content;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

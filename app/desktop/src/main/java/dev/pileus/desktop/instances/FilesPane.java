@@ -4,8 +4,8 @@ import static dev.pileus.model.instances.internal.FileTransfer.within;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.instances.internal.FileTransfer;
 import dev.pileus.model.instances.internal.FileTransfer.Downloaded;

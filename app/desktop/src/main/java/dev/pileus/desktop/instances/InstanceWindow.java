@@ -1,7 +1,7 @@
 package dev.pileus.desktop.instances;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;

@@ -6,7 +6,7 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Project;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.instances;
 
 import dev.pileus.client.InstanceCalls;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;

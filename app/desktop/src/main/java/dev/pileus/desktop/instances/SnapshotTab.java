@@ -1,8 +1,8 @@
 package dev.pileus.desktop.instances;
 
 import dev.pileus.api.InstanceSnapshot;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.api.InstanceExec;
 import dev.pileus.client.TerminalSession;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.InstanceKey;

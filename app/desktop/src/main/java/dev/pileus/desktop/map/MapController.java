@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.Icons;

@@ -1,8 +1,7 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.shell.Content;
@@ -10,6 +9,7 @@ import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.Views;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;

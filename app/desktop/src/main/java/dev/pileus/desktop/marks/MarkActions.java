@@ -1,7 +1,7 @@
 package dev.pileus.desktop.marks;
 
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.connections.MarkTexts;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;

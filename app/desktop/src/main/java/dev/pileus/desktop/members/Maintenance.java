@@ -1,7 +1,7 @@
 package dev.pileus.desktop.members;
 
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.activity.WorkTexts;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.internal.OwnWork;

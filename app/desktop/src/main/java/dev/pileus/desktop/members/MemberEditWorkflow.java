@@ -3,7 +3,7 @@ package dev.pileus.desktop.members;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.cloud.ServiceAddress;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.api.MemberState;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.figures.HostSection;
 import dev.pileus.desktop.inspector.DetailPage;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.members;
 
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.text.Phrase;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.placement;
 
-import dev.pileus.desktop.LatestTask;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.LatestTask;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.wizards.Form;

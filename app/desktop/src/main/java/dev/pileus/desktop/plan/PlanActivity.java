@@ -1,7 +1,7 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.activity.Activity;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.text.Phrase;
 

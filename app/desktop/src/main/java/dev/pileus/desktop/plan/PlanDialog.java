@@ -1,9 +1,9 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.store.ClusterImage;

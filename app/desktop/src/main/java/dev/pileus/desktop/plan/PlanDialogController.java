@@ -1,8 +1,8 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.shell.WindowNotice;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.activity.Activity.OngoingWork;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;

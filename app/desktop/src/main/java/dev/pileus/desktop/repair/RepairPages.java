@@ -1,7 +1,7 @@
 package dev.pileus.desktop.repair;
 
 import dev.pileus.api.Product;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.repair.MemberAccess.Way;
 import dev.pileus.desktop.repair.RepairWorkflow.Page;
 import dev.pileus.desktop.wizards.Form;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunState;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.HostAccess.Host;

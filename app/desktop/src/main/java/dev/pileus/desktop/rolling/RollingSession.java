@@ -1,6 +1,6 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.WindowNotice;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.rolling.RollingControl;

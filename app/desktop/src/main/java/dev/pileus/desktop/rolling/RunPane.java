@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
 import dev.pileus.desktop.theme.internal.Widgets;

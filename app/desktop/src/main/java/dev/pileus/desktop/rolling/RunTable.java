@@ -1,6 +1,6 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.MemberRun.Step;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.sandbox;
 
 import dev.pileus.client.Endpoint;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.connections.Target;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.search;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.Comparator;

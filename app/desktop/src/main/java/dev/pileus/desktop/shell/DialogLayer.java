@@ -1,7 +1,7 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.FrameController.ContentSlot;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;

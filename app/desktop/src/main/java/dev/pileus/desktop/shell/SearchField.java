@@ -1,6 +1,6 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Icons;

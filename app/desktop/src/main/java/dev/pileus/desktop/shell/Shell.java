@@ -1,10 +1,9 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Actions.Selection;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
@@ -12,6 +11,7 @@ import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.TopBarController.ProjectChoice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

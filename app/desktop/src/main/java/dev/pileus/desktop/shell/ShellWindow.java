@@ -1,9 +1,9 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.settings.Settings;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import java.util.Comparator;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;
 import java.util.List;

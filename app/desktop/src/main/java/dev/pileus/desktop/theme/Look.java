@@ -1,6 +1,6 @@
 package dev.pileus.desktop.theme;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Language;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.timeline;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.timeline.SliderState.Range;
 import dev.pileus.desktop.timeline.SliderState.Shown;
 import dev.pileus.model.text.Messages;

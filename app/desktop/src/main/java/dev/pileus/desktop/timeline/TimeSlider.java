@@ -1,8 +1,8 @@
 package dev.pileus.desktop.timeline;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.map.MapView;

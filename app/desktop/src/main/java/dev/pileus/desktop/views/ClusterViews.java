@@ -1,13 +1,13 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.StoragePool;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.ToneStyle;

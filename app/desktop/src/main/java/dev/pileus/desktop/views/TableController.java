@@ -1,6 +1,6 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.settings.Settings;

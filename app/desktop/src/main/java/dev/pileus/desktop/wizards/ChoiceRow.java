@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.model.text.Messages;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;

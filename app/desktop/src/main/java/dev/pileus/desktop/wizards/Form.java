@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.text.Messages;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

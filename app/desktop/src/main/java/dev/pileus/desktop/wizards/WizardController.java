@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.text.Messages;

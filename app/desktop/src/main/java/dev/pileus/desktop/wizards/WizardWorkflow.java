@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;

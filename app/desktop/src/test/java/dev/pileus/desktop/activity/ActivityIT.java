@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleActivity;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistorySubject;

@@ -3,10 +3,10 @@ package dev.pileus.desktop.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Trouble;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.pileus.api.ConfigKeys;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.definitions.ConfigOptions;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.api.Profile;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;

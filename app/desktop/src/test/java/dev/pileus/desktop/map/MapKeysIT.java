@@ -3,14 +3,14 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
-import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.join.JoinPlacement;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
-import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;

@@ -3,9 +3,9 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.View;
 import java.nio.file.Path;
 import javafx.scene.control.ToggleButton;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;

@@ -2,9 +2,9 @@ package dev.pileus.desktop.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;

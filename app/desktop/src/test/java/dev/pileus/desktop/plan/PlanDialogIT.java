@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.Outcome;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;

@@ -3,11 +3,11 @@ package dev.pileus.desktop.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow;

@@ -3,9 +3,9 @@ package dev.pileus.desktop.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.RollingRequest.Job;

@@ -3,13 +3,13 @@ package dev.pileus.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -3,11 +3,11 @@ package dev.pileus.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Theme;

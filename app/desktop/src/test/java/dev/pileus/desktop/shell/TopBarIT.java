@@ -3,8 +3,8 @@ package dev.pileus.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

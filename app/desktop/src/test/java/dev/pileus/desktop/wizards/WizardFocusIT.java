@@ -3,10 +3,10 @@ package dev.pileus.desktop.wizards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
-import dev.pileus.desktop.FxThread;
-import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleConsole;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.members.join;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.members.join.InvitationProgress.Life;
 import dev.pileus.desktop.members.join.JoinInputs.Way;
 import dev.pileus.desktop.wizards.CheckList;

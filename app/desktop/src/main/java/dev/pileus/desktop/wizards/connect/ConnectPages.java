@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.connect.ConnectWorkflow.Result;

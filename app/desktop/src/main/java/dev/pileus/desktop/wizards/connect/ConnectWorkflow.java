@@ -1,8 +1,8 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.client.Endpoint;
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Comparison;

@@ -1,13 +1,13 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Screens;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.connections.ClusterConnection;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;

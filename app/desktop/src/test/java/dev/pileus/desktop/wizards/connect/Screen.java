@@ -1,6 +1,6 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.base.Tasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.BlockingQueue;

@@ -1,9 +1,10 @@
-package dev.pileus.desktop;
+package dev.pileus.desktop.theme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.io.ByteArrayInputStream;

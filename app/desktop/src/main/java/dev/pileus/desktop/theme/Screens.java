@@ -1,6 +1,5 @@
-package dev.pileus.desktop;
+package dev.pileus.desktop.theme;
 
-import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.pileus.desktop;
+package dev.pileus.desktop.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

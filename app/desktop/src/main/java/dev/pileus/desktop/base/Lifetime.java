@@ -1,4 +1,4 @@
-package dev.pileus.desktop;
+package dev.pileus.desktop.base;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

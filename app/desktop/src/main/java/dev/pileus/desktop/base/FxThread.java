@@ -1,4 +1,4 @@
-package dev.pileus.desktop;
+package dev.pileus.desktop.base;
 
 import java.util.Map;
 import java.util.concurrent.Callable;
