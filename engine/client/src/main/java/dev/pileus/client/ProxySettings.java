@@ -1,10 +1,9 @@
 package dev.pileus.client;
 
-import java.math.BigInteger;
+import dev.pileus.base.internal.Subnet;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import okhttp3.OkHttpClient;
 
@@ -16,8 +15,6 @@ import okhttp3.OkHttpClient;
 ///   for all
 public record ProxySettings(String url, String exceptions) {
     public static final ProxySettings NONE = new ProxySettings("", "");
-
-    private static final Pattern SUBNET = Pattern.compile("([^/]+)/([0-9]{1,3})");
 
     /// Reads `HTTPS_PROXY` and `NO_PROXY`, or else their lower-case forms.
     public static ProxySettings from(Map<String, String> environment) {
@@ -67,26 +64,13 @@ public record ProxySettings(String url, String exceptions) {
     /// Returns whether a `NO_PROXY` entry matches an address. Ignores the entry's port, and lets a
     /// name match its subdomains.
     private static boolean matches(String exception, HostAddress address) {
-        var subnet = SUBNET.matcher(exception);
-        if (subnet.matches()) {
-            int prefix = Integer.parseInt(subnet.group(2));
-            return HostAddress.tryParse(subnet.group(1))
-                    .flatMap(HostAddress::ip)
-                    .flatMap(network -> address.ip().filter(ip -> contains(network, prefix, ip)))
-                    .isPresent();
+        var subnet = Subnet.parse(exception.replaceAll("[\\[\\]]", ""));
+        if (subnet.isPresent()) {
+            return address.ip().filter(subnet.get()::contains).isPresent();
         }
         return exception.equals("*")
                 || HostAddress.tryParse(exception.replaceFirst("^\\.", ""))
                         .filter(domain -> ("." + address.host()).endsWith("." + domain.host()))
                         .isPresent();
-    }
-
-    private static boolean contains(InetAddress network, int prefix, InetAddress address) {
-        int bits = network.getAddress().length * Byte.SIZE;
-        var difference =
-                new BigInteger(1, network.getAddress())
-                        .xor(new BigInteger(1, address.getAddress()));
-        return network.getAddress().length == address.getAddress().length
-                && difference.bitLength() <= bits - prefix;
     }
 }

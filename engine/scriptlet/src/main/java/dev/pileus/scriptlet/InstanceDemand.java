@@ -1,9 +1,8 @@
 package dev.pileus.scriptlet;
 
 import dev.pileus.api.Instance;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.starlark.source.StarlarkException;
-import java.math.BigInteger;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -14,8 +13,7 @@ import java.util.regex.Pattern;
 /// @param memorySize in bytes
 /// @param rootDiskSize in bytes
 record InstanceDemand(long cpuCores, long memorySize, long rootDiskSize) {
-    private static final Pattern SIZE =
-            Pattern.compile("(\\d{1,18}) ?(?:B|([kMGTPE])B|([KMGTPE])iB)?");
+
     private static final Pattern CPU_RANGE = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
     private static final Pattern TOPOLOGY_PART =
             Pattern.compile("(?:sockets|cores|threads)=(\\d{1,6})");
@@ -78,20 +76,7 @@ record InstanceDemand(long cpuCores, long memorySize, long rootDiskSize) {
 
     /// Parses a size such as `2GiB` into bytes. Refuses a percentage, as Incus does.
     private static long bytes(String size, String what) {
-        var match = SIZE.matcher(size);
-        if (!match.matches()) {
-            throw unreadable(what, "Invalid value: " + size);
-        }
-        boolean binary = match.group(3) != null;
-        var prefix = binary ? match.group(3) : match.group(2);
-        int power = prefix == null ? 0 : "KMGTPE".indexOf(prefix.toUpperCase(Locale.ROOT)) + 1;
-        var bytes =
-                new BigInteger(match.group(1))
-                        .multiply(BigInteger.valueOf(binary ? 1024 : 1000).pow(power));
-        if (bytes.bitLength() >= Long.SIZE) {
-            throw unreadable(what, "Invalid value: " + size);
-        }
-        return bytes.longValue();
+        return Sizes.parseBytes(size).orElseThrow(() -> unreadable(what, "Invalid value: " + size));
     }
 
     private static StarlarkException unreadable(String what, String reason) {

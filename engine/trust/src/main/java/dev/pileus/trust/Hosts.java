@@ -1,19 +1,16 @@
 package dev.pileus.trust;
 
+import dev.pileus.base.internal.IpLiterals;
 import java.net.IDN;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// Normalizes host names and IP addresses to one canonical spelling, for the console and the engine
 /// alike.
 public final class Hosts {
     private static final int LONGEST_NAME = 254;
-    private static final int IPV6_GROUPS = 8;
 
     /// Matches a DNS name in lower case. Allows underscores, which resolvers accept and
     /// `java.net.URI` does not.
@@ -65,26 +62,7 @@ public final class Hosts {
         if (address instanceof Inet4Address) {
             return address.getHostAddress();
         }
-        var words = ByteBuffer.wrap(address.getAddress()).asCharBuffer();
-        var groups =
-                IntStream.range(0, IPV6_GROUPS)
-                        .mapToObj(index -> Integer.toHexString(words.get(index)))
-                        .toList();
-        return shortest(groups) + host.substring(parts.end(1));
-    }
-
-    /// Replaces the first of the longest runs of two or more zero groups by `::`.
-    private static String shortest(List<String> groups) {
-        for (int length = IPV6_GROUPS; length > 1; length--) {
-            for (int start = 0; start + length <= IPV6_GROUPS; start++) {
-                if (groups.subList(start, start + length).stream().allMatch("0"::equals)) {
-                    return String.join(":", groups.subList(0, start))
-                            + "::"
-                            + String.join(":", groups.subList(start + length, IPV6_GROUPS));
-                }
-            }
-        }
-        return String.join(":", groups);
+        return IpLiterals.text(address) + host.substring(parts.end(1));
     }
 
     private static void require(boolean wellFormed) {

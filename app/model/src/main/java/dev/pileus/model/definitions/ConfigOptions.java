@@ -3,7 +3,7 @@ package dev.pileus.model.definitions;
 import static java.util.Map.entry;
 
 import dev.pileus.api.ConfigKeys;
-import java.net.InetAddress;
+import dev.pileus.base.internal.Subnet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -203,26 +203,9 @@ public final class ConfigOptions {
             return switch (type) {
                 case "bool" -> BOOLEANS.contains(value.toLowerCase(Locale.ROOT));
                 case "integer" -> value.matches("[+-]?\\d+");
-                case "cidr" -> value.matches("auto|none") || isAddressWithPrefix(value);
+                case "cidr" -> value.matches("auto|none") || Subnet.parse(value).isPresent();
                 default -> true;
             };
-        }
-
-        private static boolean isAddressWithPrefix(String value) {
-            if (!value.matches("((\\d+\\.){3}\\d+|.*:.*)/\\d{1,3}")) {
-                return false;
-            }
-            int slash = value.lastIndexOf('/');
-            try {
-                int bits =
-                        Byte.SIZE
-                                * InetAddress.ofLiteral(value.substring(0, slash))
-                                        .getAddress()
-                                        .length;
-                return Integer.parseInt(value.substring(slash + 1)) <= bits;
-            } catch (IllegalArgumentException malformed) {
-                return false;
-            }
         }
 
         /// Returns whether the key is one of the member-specific on/off switches.

@@ -1,21 +1,14 @@
 package dev.pileus.model.schedules;
 
+import dev.pileus.base.internal.CronExpression;
 import dev.pileus.model.text.Phrase;
 import java.time.LocalTime;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Describes a five-field cron expression in words.
 final class CronWords {
-    private static final Pattern ITEM =
-            Pattern.compile("(?:\\*|(\\w{1,3})(?:-(\\w{1,3}))?)(?:/([1-9]\\d?))?");
-    private static final List<String> MONTHS =
-            List.of("jan feb mar apr may jun jul aug sep oct nov dec".split(" ", -1));
-    private static final List<String> WEEKDAYS =
-            List.of("sun mon tue wed thu fri sat".split(" ", -1));
 
     /// Matches cron syntax that only some servers support, such as `L` for the last day.
     private static final Pattern SPECIAL = Pattern.compile("[?#]|(^|[ ,\\d])[lw]{1,2}($|[ ,])");
@@ -23,6 +16,7 @@ final class CronWords {
     private static final int MINUTES = 60;
     private static final int HOURS = 24;
     private static final int DAYS = 31;
+    private static final int MONTHS = 12;
     private static final int MOST_TIMES = 6;
 
     private CronWords() {}
@@ -40,20 +34,11 @@ final class CronWords {
         if (SPECIAL.matcher(text).find()) {
             return quoted;
         }
-        var time =
-                time(
-                        values(fields[0], 0, MINUTES - 1, List.of()),
-                        values(fields[1], 0, HOURS - 1, List.of()));
-        var days = values(fields[2], 1, DAYS, List.of());
-        var months = values(fields[3], 1, MONTHS.size(), MONTHS);
-        var weekdays =
-                values(fields[4], 0, WEEKDAYS.size(), WEEKDAYS).stream()
-                        .map(day -> day % WEEKDAYS.size())
-                        .distinct()
-                        .sorted()
-                        .toList();
+        var cron = CronExpression.parse(text);
+        var days = cron.days();
+        var months = cron.months();
         var byDate = Phrase.of("schedule.days", numbers(days));
-        var byWeekday = Phrase.of("schedule.weekdays", names("schedule.weekday.", weekdays));
+        var byWeekday = Phrase.of("schedule.weekdays", names("schedule.weekday.", cron.weekdays()));
         Phrase date;
         if (fields[4].equals("*")) {
             date = days.size() == DAYS ? Phrase.of("schedule.everyDay") : byDate;
@@ -64,10 +49,10 @@ final class CronWords {
         } else {
             date = Phrase.of("schedule.either", byDate, byWeekday);
         }
-        if (months.size() < MONTHS.size()) {
+        if (months.size() < MONTHS) {
             date = Phrase.of("schedule.months", date, names("schedule.month.", months));
         }
-        return Phrase.of("schedule.when", date, time);
+        return Phrase.of("schedule.when", date, time(cron.minutes(), cron.hours()));
     }
 
     private static Phrase time(List<Integer> minutes, List<Integer> hours) {
@@ -98,32 +83,5 @@ final class CronWords {
                 .map(value -> Phrase.of(prefix + value))
                 .reduce((first, next) -> Phrase.of("schedule.list", first, next))
                 .orElseThrow();
-    }
-
-    private static List<Integer> values(String field, int least, int most, List<String> names) {
-        var values = new TreeSet<Integer>();
-        for (var item : field.split(",", -1)) {
-            var match = ITEM.matcher(item);
-            if (!match.matches()) {
-                throw new IllegalArgumentException("Not a value, range or step: " + item);
-            }
-            boolean open = match.group(1) == null || match.group(3) != null;
-            int first = match.group(1) == null ? least : number(match.group(1), least, names);
-            int last =
-                    match.group(2) != null
-                            ? number(match.group(2), least, names)
-                            : open ? most : first;
-            if (first < least || last < first || last > most) {
-                throw new IllegalArgumentException("Out of range: " + item);
-            }
-            int step = match.group(3) == null ? 1 : Integer.parseInt(match.group(3));
-            IntStream.iterate(first, value -> value <= last, value -> value + step)
-                    .forEach(values::add);
-        }
-        return List.copyOf(values);
-    }
-
-    private static int number(String text, int least, List<String> names) {
-        return names.contains(text) ? least + names.indexOf(text) : Integer.parseInt(text);
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.schedules;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.CronExpression;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -10,7 +11,6 @@ import dev.pileus.model.text.Tone;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -108,25 +108,18 @@ public record SnapshotSettings(
     }
 
     public boolean isScheduled() {
-        return !entries(value(SCHEDULE)).stream().allMatch(NEVER::equals);
+        return !CronExpression.entries(value(SCHEDULE)).stream().allMatch(NEVER::equals);
     }
 
     /// Returns a short form of a schedule for a table cell; an empty text if there is none.
     public static Phrase brief(String schedule) {
-        var entries = entries(schedule);
+        var entries = CronExpression.entries(schedule);
         if (entries.stream().allMatch(NEVER::equals)) {
             return Phrase.verbatim("");
         }
         return entries.size() == 1 && TIMED.contains(entries.getFirst())
                 ? Phrase.of("schedule.brief." + entries.getFirst().substring(1))
                 : Phrase.verbatim(schedule);
-    }
-
-    private static List<String> entries(String schedule) {
-        return Stream.of(schedule.toLowerCase(Locale.ROOT).split(", ", -1))
-                .map(String::strip)
-                .filter(entry -> !entry.isEmpty())
-                .toList();
     }
 
     /// Describes a key's value in words. The tone is `DANGER` for a value that servers refuse or
@@ -160,7 +153,7 @@ public record SnapshotSettings(
     }
 
     private Remark schedule() {
-        var entries = entries(value(SCHEDULE));
+        var entries = CronExpression.entries(value(SCHEDULE));
         if (entries.isEmpty()) {
             return new Remark(Tone.NEUTRAL, Phrase.of("schedule.alias.never"));
         }

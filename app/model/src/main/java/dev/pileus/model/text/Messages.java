@@ -1,5 +1,6 @@
 package dev.pileus.model.text;
 
+import dev.pileus.base.internal.Sizes;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Clock;
@@ -8,7 +9,6 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.MissingResourceException;
@@ -158,7 +158,6 @@ public final class Messages {
 
     /// Formats numbers, percentages and byte counts for a locale.
     public static final class Quantities {
-        private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
         private final Locale locale;
         private final boolean symbolic;
@@ -183,15 +182,10 @@ public final class Messages {
             if (symbolic) {
                 return "*";
             }
-            double amount = bytes;
-            int unit = 0;
-            while (Math.abs(amount) >= 1024 && unit < UNITS.size() - 1) {
-                amount /= 1024;
-                unit++;
-            }
+            var size = Sizes.scale(bytes);
             var format = NumberFormat.getNumberInstance(locale);
-            format.setMaximumFractionDigits(unit > 0 && Math.abs(amount) < 10 ? 1 : 0);
-            return format.format(amount) + " " + UNITS.get(unit);
+            format.setMaximumFractionDigits(Math.abs(size.amount()) < 10 ? 1 : 0);
+            return format.format(size.amount()) + " " + size.unit();
         }
     }
 }

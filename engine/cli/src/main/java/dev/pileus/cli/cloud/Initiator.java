@@ -1,10 +1,11 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.CloudHost;
 import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.Lookup;
-import dev.pileus.cloud.discovery.LanInterface;
 import dev.pileus.cloud.plan.ExistingCluster;
 import java.net.InetAddress;
 import java.util.List;
@@ -36,7 +37,7 @@ record Initiator(CloudHost host, HostReport self, CephServices services, Pending
 
     /// Returns this computer's IP addresses.
     List<String> addresses() {
-        return prefixes().map(prefix -> LanInterface.text(prefix.address())).toList();
+        return prefixes().map(prefix -> IpLiterals.text(prefix.address())).toList();
     }
 
     /// Returns the addresses at which the found servers may reach this computer: the address
@@ -51,15 +52,15 @@ record Initiator(CloudHost host, HostReport self, CephServices services, Pending
         var near =
                 prefixes()
                         .filter(prefix -> others.stream().anyMatch(prefix::contains))
-                        .map(prefix -> LanInterface.text(prefix.address()))
+                        .map(prefix -> IpLiterals.text(prefix.address()))
                         .toList();
         return near.isEmpty() ? addresses() : near;
     }
 
-    private Stream<LanInterface.Prefix> prefixes() {
+    private Stream<Subnet> prefixes() {
         return self.nics().stream()
                 .flatMap(nic -> nic.addresses().stream())
-                .map(LanInterface.Prefix::parse)
+                .flatMap(text -> Subnet.parse(text).stream())
                 .filter(prefix -> !prefix.address().isLoopbackAddress());
     }
 }

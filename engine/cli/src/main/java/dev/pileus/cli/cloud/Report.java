@@ -1,5 +1,6 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.cli.base.TextTable;
 import dev.pileus.cloud.Notice;
 import java.io.PrintWriter;
@@ -9,7 +10,6 @@ import java.util.Locale;
 /// Prints the output of a `cloud` command. Replaces control characters, since names and messages
 /// come from other computers, some before they are trusted. Thread-safe.
 final class Report {
-    private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
     private final PrintWriter out;
 
@@ -53,12 +53,8 @@ final class Report {
 
     /// Formats bytes with at most one decimal, such as `1.8 TiB`.
     static String size(long bytes) {
-        double amount = (double) bytes;
-        int unit = 0;
-        while (amount >= 1024 && unit < UNITS.size() - 1) {
-            amount /= 1024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit)).replace(".0 ", " ");
+        var size = Sizes.scale(bytes);
+        return String.format(Locale.ROOT, "%.1f %s", size.amount(), size.unit())
+                .replace(".0 ", " ");
     }
 }

@@ -1,8 +1,8 @@
 package dev.pileus.cloud.ceph;
 
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
-import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +33,7 @@ final class CephNames {
 
     /// Returns an IP address as `mon_host` takes it, which is IPv6 in brackets.
     static String host(String address) {
-        var bare = address.replaceAll("^\\[|]$", "");
+        var bare = bare(address);
         try {
             return InetAddress.ofLiteral(bare) instanceof Inet6Address ? "[" + bare + "]" : bare;
         } catch (IllegalArgumentException e) {
@@ -44,17 +44,11 @@ final class CephNames {
     /// Returns whether an address lies in a subnet such as `192.0.2.0/24`; false for any other
     /// text.
     static boolean isIn(String host, String subnet) {
-        var parts = subnet.split("/", -1);
-        try {
-            var address = InetAddress.ofLiteral(host).getAddress();
-            var network = InetAddress.ofLiteral(parts[0]).getAddress();
-            int hostBits = 8 * network.length - Integer.parseInt(parts[parts.length - 1]);
-            return address.length == network.length
-                    && new BigInteger(1, address).xor(new BigInteger(1, network)).bitLength()
-                            <= hostBits;
-        } catch (IllegalArgumentException noSubnet) {
-            return false;
-        }
+        return Subnet.parse(subnet).filter(one -> one.contains(bare(host))).isPresent();
+    }
+
+    private static String bare(String address) {
+        return address.replaceAll("^\\[|]$", "");
     }
 
     /// Parses an address of Ceph's maps, such as `192.0.2.1:6789/0` or `[2001:db8::1]:6801/77`.

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.discovery;
 
+import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.HostAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class MulticastDns implements AutoCloseable {
     public List<String> announce(String id, String name, String version, int port) {
         var announced = new ArrayList<String>();
         responders.forEach((lan, responder) -> {
-            var address = new HostAddress(LanInterface.text(lan.prefix().address()), port);
+            var address = new HostAddress(IpLiterals.text(lan.prefix().address()), port);
             try {
                 responder.registerService(
                         new Announcement(id, name, version, address).toService(uniqueLabel()));

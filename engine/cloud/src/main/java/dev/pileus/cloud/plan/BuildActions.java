@@ -1,6 +1,7 @@
 package dev.pileus.cloud.plan;
 
 import dev.pileus.api.MemberConfigKey;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephSetup;
 import dev.pileus.cloud.CloudException;
@@ -177,8 +178,9 @@ final class BuildActions {
     }
 
     private String cephAddress(String name) {
-        return LanSubnet.parse(spec.ceph().orElseThrow().publicNetwork())
-                .flatMap(subnet -> subnet.addressOf(report(name), member(name).address()))
+        return Subnet.parse(spec.ceph().orElseThrow().publicNetwork().strip())
+                .flatMap(subnet ->
+                        LanSubnets.addressIn(subnet, report(name), member(name).address()))
                 .orElseThrow();
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.cloud.plan;
 
 import dev.pileus.api.Product;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DiskChoice;
@@ -92,7 +93,7 @@ public final class CloudProposal {
                         .allMatch(daemon -> daemon.product() == Product.PILEUS);
         return new CloudSpec.Ceph(
                 lacking(survey, HostReport.Feature.CEPHFS).isEmpty(),
-                subnet(survey).map(LanSubnet::toString).orElse(""),
+                subnet(survey).map(Subnet::toString).orElse(""),
                 "",
                 fences ? USUAL_HEAL_AFTER : 0);
     }
@@ -102,9 +103,9 @@ public final class CloudProposal {
         var underlay =
                 subnet(survey)
                         .filter(_ -> kind == CloudSpec.Network.Kind.FAN)
-                        .map(lan -> lan.withPrefix(lan.prefix() >= 24 ? 24 : 16))
-                        .filter(LanSubnet::isFanUnderlay);
-        return new CloudSpec.Network(kind, underlay.map(LanSubnet::toString).orElse(""));
+                        .map(lan -> new Subnet(lan.address(), lan.length() >= 24 ? 24 : 16))
+                        .filter(LanSubnets::isFanUnderlay);
+        return new CloudSpec.Network(kind, underlay.map(Subnet::toString).orElse(""));
     }
 
     /// Returns, for each server that cannot use a feature, the reason.
@@ -195,12 +196,12 @@ public final class CloudProposal {
         return earlier.withMembers(Stream.concat(kept, added).toList());
     }
 
-    private static Optional<LanSubnet> subnet(Survey survey) {
+    private static Optional<Subnet> subnet(Survey survey) {
         return survey.servers().stream()
                 .flatMap(server ->
                         server
                                 .report()
-                                .flatMap(report -> LanSubnet.around(server.address(), report))
+                                .flatMap(report -> LanSubnets.around(server.address(), report))
                                 .stream())
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.plan;
 
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudSpec;
@@ -165,9 +166,9 @@ final class Outlook {
                         survey
                                 .server(member.name())
                                 .flatMap(SurveyedServer::report)
-                                .flatMap(report -> LanSubnet.around(member.address(), report))
+                                .flatMap(report -> LanSubnets.around(member.address(), report))
                                 .stream())
-                .map(LanSubnet::toString)
+                .map(Subnet::toString)
                 .distinct()
                 .toList();
     }

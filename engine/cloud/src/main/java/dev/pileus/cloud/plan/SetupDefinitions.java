@@ -1,5 +1,6 @@
 package dev.pileus.cloud.plan;
 
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DaemonSetup;
@@ -66,7 +67,9 @@ record SetupDefinitions(CloudSpec spec, Map<String, String> localDevices) {
                                     "bridge.mode",
                                     "fan",
                                     "fan.underlay_subnet",
-                                    LanSubnet.parse(network.underlay()).orElseThrow().toString()),
+                                    Subnet.parse(network.underlay().strip())
+                                            .orElseThrow()
+                                            .toString()),
                             _ -> Map.of());
             case MACVLAN ->
                     define(name, "macvlan", Map.of(), member -> Map.of("parent", member.uplink()));

@@ -2,6 +2,7 @@ package dev.pileus.cloud.plan;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.StoragePool;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.ClusterFacts;
 import dev.pileus.cloud.HostReport;
@@ -51,7 +52,7 @@ final class SpecRules {
                 .report()
                 .ifPresent(report -> {
                     own.addAll(DiskRules.obstacles(spec, member, report));
-                    if (LanSubnet.around(member.address(), report).isEmpty()) {
+                    if (LanSubnets.around(member.address(), report).isEmpty()) {
                         own.add(Notice.error("plan.address", member.address()));
                     }
                     if (spec.network().kind() == CloudSpec.Network.Kind.MACVLAN) {
@@ -108,7 +109,7 @@ final class SpecRules {
         if (network.kind() != CloudSpec.Network.Kind.FAN) {
             return;
         }
-        if (LanSubnet.parse(network.underlay()).filter(LanSubnet::isFanUnderlay).isEmpty()) {
+        if (Subnet.parse(network.underlay().strip()).filter(LanSubnets::isFanUnderlay).isEmpty()) {
             found.add(Notice.error("plan.fan.underlay", network.underlay()));
         } else {
             allInside(network.underlay());
@@ -116,13 +117,13 @@ final class SpecRules {
     }
 
     private void allInside(String text) {
-        var subnet = LanSubnet.parse(text);
+        var subnet = Subnet.parse(text.strip());
         if (subnet.isEmpty()) {
             found.add(Notice.error("plan.subnet.invalid", text));
             return;
         }
         survey.reports().stream()
-                .filter(report -> subnet.get().addressOf(report, "").isEmpty())
+                .filter(report -> LanSubnets.addressIn(subnet.get(), report, "").isEmpty())
                 .forEach(report ->
                         found.add(Notice.error("plan.subnet.outside", text).about(report.name())));
     }

@@ -2,6 +2,7 @@ package dev.pileus.cloud.preseed;
 
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.HostReport;
@@ -90,7 +91,7 @@ public record CloudPreseed(
         }
         return Optional.of(
                 addresses(host).stream()
-                        .filter(address -> PreseedValues.contains(subnet, address))
+                        .filter(Subnet.of(subnet)::contains)
                         .findFirst()
                         .orElseThrow(() ->
                                 CloudException.of("preseed.address.outside", host.name(), subnet)));

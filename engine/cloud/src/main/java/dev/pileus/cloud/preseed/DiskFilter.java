@@ -1,5 +1,6 @@
 package dev.pileus.cloud.preseed;
 
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.HostReport.Disk;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public record DiskFilter(String find, Predicate<Disk> test, int min, int max, bo
 
     private static Predicate<Disk> size(String operator, String value, int line) {
         long bytes =
-                PreseedValues.size(value)
+                Sizes.parsePreseed(value)
                         .orElseThrow(() -> CloudException.of("preseed.size", line, value));
         return switch (operator) {
             case "==" -> disk -> disk.size() == bytes;

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.preseed;
 
+import dev.pileus.base.internal.Sizes;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,13 +21,12 @@ public record LoopFiles(long size, int count) {
             return Optional.empty();
         }
         int count = match.group(2) == null ? 1 : Integer.parseInt(match.group(2));
-        return PreseedValues.size(match.group(1))
-                .filter(size -> size >= SMALLEST)
-                .map(size -> new LoopFiles(size, count));
+        long size = Sizes.parsePreseed(match.group(1)).orElse(0);
+        return size < SMALLEST ? Optional.empty() : Optional.of(new LoopFiles(size, count));
     }
 
     @Override
     public String toString() {
-        return "loop," + PreseedValues.sizeText(size) + "," + count;
+        return "loop," + Sizes.formatPreseed(size) + "," + count;
     }
 }

@@ -1,8 +1,9 @@
 package dev.pileus.cloud.preseed;
 
 import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.cloud.CloudException;
-import dev.pileus.trust.Hosts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,15 +82,16 @@ final class PreseedSection {
     String address(String key) {
         return text(key).isEmpty()
                 ? ""
-                : PreseedValues.address(text(key))
-                        .map(address -> Hosts.normalize(address.getHostAddress()))
+                : IpLiterals.parse(text(key))
+                        .map(IpLiterals::text)
                         .orElseThrow(() -> CloudException.of("preseed.address", line(key), key));
     }
 
     String subnet(String key) {
         return text(key).isEmpty()
                 ? ""
-                : PreseedValues.subnet(text(key))
+                : Subnet.parse(text(key))
+                        .map(Subnet::toString)
                         .orElseThrow(() -> CloudException.of("preseed.subnet", line(key), key));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.session;
 
+import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephSetup;
@@ -219,7 +220,7 @@ public final class JoinAgent implements AutoCloseable {
     }
 
     private Optional<Runnable> admit(TlsConnection connection) throws IOException {
-        var peer = LanInterface.text(connection.address());
+        var peer = IpLiterals.text(connection.address());
         try {
             var confirmation = handshake.verify(connection, refusal -> report(refusal, peer));
             if (confirmation.isEmpty()) {
@@ -299,7 +300,7 @@ public final class JoinAgent implements AutoCloseable {
                         .filter(one -> !one.isAnyLocalAddress())
                         .findFirst();
         return LanInterface.usable(
-                only.map(one -> LanInterface.text(one) + "/" + one.getAddress().length * Byte.SIZE)
+                only.map(one -> IpLiterals.text(one) + "/" + one.getAddress().length * Byte.SIZE)
                         .orElse(settings.subnet()));
     }
 

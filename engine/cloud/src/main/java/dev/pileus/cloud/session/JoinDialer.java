@@ -1,8 +1,8 @@
 package dev.pileus.cloud.session;
 
+import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.Notice;
-import dev.pileus.cloud.discovery.LanInterface;
 import dev.pileus.cloud.session.JoinMessages.Refusal;
 import dev.pileus.cloud.wire.RemoteCloudHost;
 import dev.pileus.cloud.wire.TlsConnection;
@@ -86,7 +86,7 @@ final class JoinDialer {
 
     private Contact greet(TlsConnection connection) throws IOException {
         var greeting = connection.channel().read(Greeting.class);
-        var address = LanInterface.text(connection.address());
+        var address = IpLiterals.text(connection.address());
         var name = greeting.name().isEmpty() ? address : greeting.name();
         var joiner = new Joiner(connection.peer().hex(), name, address, greeting.version());
         if (!greeting.service().equals(Greeting.JOIN)) {

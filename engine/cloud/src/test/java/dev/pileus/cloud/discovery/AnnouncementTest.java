@@ -3,9 +3,9 @@ package dev.pileus.cloud.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.CloudException;
-import dev.pileus.cloud.discovery.LanInterface.Prefix;
 import java.net.InetAddress;
 import java.util.Map;
 import javax.jmdns.ServiceInfo;
@@ -41,7 +41,7 @@ class AnnouncementTest {
         "2001:db8::5/64, 2001:db8::/64, 2001:db8::9, 192.0.2.5"
     })
     void knowsTheAddressesOfASubnet(String text, String subnet, String inside, String outside) {
-        var prefix = Prefix.parse(text);
+        var prefix = Subnet.of(text);
 
         assertThat(new LanInterface("eth0", prefix)).hasToString("eth0 (" + subnet + ")");
         assertThat(prefix.contains(InetAddress.ofLiteral(inside))).isTrue();
@@ -52,7 +52,7 @@ class AnnouncementTest {
     @ValueSource(
             strings = {"192.0.2.0", "192.0.2.0/33", "192.0.2.0/-1", "192.0.2/24", "eth0/24", "/"})
     void refusesAMalformedSubnet(String text) {
-        assertThatThrownBy(() -> Prefix.parse(text))
+        assertThatThrownBy(() -> LanInterface.usable(text))
                 .isInstanceOf(CloudException.class)
                 .hasMessageContaining("is not a subnet");
     }

@@ -2,13 +2,13 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NewBackup;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Database;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.projects.Projects;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.pileus.domain.copies;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.operations.Progress;
-import dev.pileus.domain.options.Sizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Project;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PoolFeature;
@@ -87,7 +87,7 @@ public final class InstanceVolumes {
         return new VolumeSettings(
                 size.isEmpty()
                         ? pools.defaultSize(rootPool(instance.expandedDevices()))
-                        : Sizes.bytes(size),
+                        : VolumeSizes.bytes(size),
                 "");
     }
 

@@ -1,12 +1,10 @@
 package dev.pileus.domain.networks;
 
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.options.ValueRule;
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 
 /// Validates and generates bridge addresses in CIDR notation.
 public final class BridgeAddresses {
@@ -14,20 +12,15 @@ public final class BridgeAddresses {
 
     private static final int ATTEMPTS = 100;
     private static final Set<String> WORDS = Set.of(AUTO, "none");
-    private static final Pattern IPV4 =
-            Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!/)|(?=/))){4}/(3[0-2]|[12]?\\d)");
-    private static final Pattern IPV6 =
-            Pattern.compile("(?=.*:)[0-9a-fA-F:]{2,39}/(12[0-8]|1[01]\\d|\\d?\\d)");
 
     private BridgeAddresses() {}
 
     /// An IP address family.
     public enum Family {
-        IPV4("ipv4", BridgeAddresses.IPV4),
-        IPV6("ipv6", BridgeAddresses.IPV6);
+        IPV4("ipv4"),
+        IPV6("ipv6");
 
         private final String prefix;
-        private final Pattern shape;
 
         /// Returns the address family's configuration key with this suffix, such as `ipv4.nat` for
         /// `nat`.
@@ -37,12 +30,11 @@ public final class BridgeAddresses {
 
         /// Returns whether the value is an address of this family in CIDR notation.
         boolean isCidr(String value) {
-            return shape.matcher(value).matches() && isLiteral(value);
+            return Subnet.parse(value).filter(one -> one.isIpv4() == (this == IPV4)).isPresent();
         }
 
-        Family(String prefix, Pattern shape) {
+        Family(String prefix) {
             this.prefix = prefix;
-            this.shape = shape;
         }
     }
 
@@ -53,16 +45,6 @@ public final class BridgeAddresses {
                 WORDS.contains(value) || family.isCidr(value)
                         ? Optional.empty()
                         : Optional.of("invalid CIDR address: " + value);
-    }
-
-    private static boolean isLiteral(String cidr) {
-        try {
-            var address = InetAddress.ofLiteral(cidr.substring(0, cidr.indexOf('/')));
-            // Rejects IPv4-mapped IPv6 addresses, which Java parses as IPv4.
-            return cidr.contains(":") == address instanceof Inet6Address;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     /// Returns a bridge address in a random private subnet that is not in `taken`.

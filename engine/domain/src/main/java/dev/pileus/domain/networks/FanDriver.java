@@ -1,5 +1,6 @@
 package dev.pileus.domain.networks;
 
+import dev.pileus.base.internal.Subnet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,7 +10,7 @@ public interface FanDriver {
     /// Returns the IPv4 subnet of the host interface that leads to the default gateway.
     ///
     /// @throws dev.pileus.api.ApiException 400 if there is not exactly one such subnet
-    Fan.Prefix gatewaySubnet();
+    Subnet gatewaySubnet();
 
     /// Returns the address in the underlay that the network's tunnel uses; empty if it is down.
     Optional<String> address(String network);

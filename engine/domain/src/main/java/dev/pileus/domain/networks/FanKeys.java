@@ -1,8 +1,8 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.database.Reader;
-import dev.pileus.domain.networks.Fan.Prefix;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class FanKeys {
         return value ->
                 value.equals(BridgeAddresses.AUTO)
                         ? Optional.empty()
-                        : Prefix.rule().complaint(value);
+                        : Fan.networkRule().complaint(value);
     }
 
     /// Rejects configuration keys of a bridge that are not allowed with its `bridge.mode`.
@@ -66,7 +66,7 @@ public final class FanKeys {
     }
 
     private static void checkPlan(Map<String, String> config) {
-        if (Prefix.isValid(config.getOrDefault(Fan.UNDERLAY, ""))) {
+        if (Fan.isNetwork(config.getOrDefault(Fan.UNDERLAY, ""))) {
             var _ = Fan.of(config);
         }
     }
@@ -86,10 +86,10 @@ public final class FanKeys {
         return config;
     }
 
-    private static Prefix detect(NetworkSetup setup) {
+    private static Subnet detect(NetworkSetup setup) {
         var subnet = setup.driver(NetworkKind.BRIDGE).fan().orElseThrow().gatewaySubnet();
         refuseIf(
-                !subnet.isUnderlaySize(),
+                !Fan.isUnderlaySize(subnet),
                 "The auto-detected underlay (%s) is not a /16 or /24; set %s to one that contains all members"
                         .formatted(subnet, Fan.UNDERLAY));
         return subnet;
@@ -101,7 +101,7 @@ public final class FanKeys {
     static void requireFreeOverlay(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
         var overlay = Fan.overlayOf(wanted);
-        if (!Fan.isFan(wanted) || !Prefix.isValid(overlay)) {
+        if (!Fan.isFan(wanted) || !Fan.isNetwork(overlay)) {
             return;
         }
         var fans =
@@ -118,7 +118,7 @@ public final class FanKeys {
             var other = Fan.overlayOf(Map.of(Fan.OVERLAY, row.text("overlay")));
             var isOwn = Fan.isFan(present) && other.equals(Fan.overlayOf(present));
             refuseIf(
-                    !isOwn && Prefix.of(other).overlaps(Prefix.of(overlay)),
+                    !isOwn && Fan.network(other).overlaps(Fan.network(overlay)),
                     "Another fan uses the overlay %s; set %s to a different subnet"
                             .formatted(other, Fan.OVERLAY));
         }

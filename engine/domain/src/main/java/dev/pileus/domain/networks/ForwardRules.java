@@ -3,6 +3,8 @@ package dev.pileus.domain.networks;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NetworkForward;
 import dev.pileus.api.NetworkForward.ForwardPort;
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.BridgeAddresses.Family;
 import dev.pileus.domain.options.Options;
 import java.net.Inet6Address;

@@ -2,6 +2,8 @@ package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
@@ -105,7 +107,7 @@ public final class NicAddresses {
                     "Device IP address \"%s\" not within network \"%s\" subnet"
                             .formatted(value, network.name()));
         }
-        if (subnet.own().equals(address)) {
+        if (subnet.address().equals(address)) {
             throw refused(
                     "IP address \"%s\" is the address of network \"%s\" itself"
                             .formatted(value, network.name()));

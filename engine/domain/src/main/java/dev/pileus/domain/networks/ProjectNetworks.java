@@ -1,10 +1,10 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.projects.ProjectContents;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.List;

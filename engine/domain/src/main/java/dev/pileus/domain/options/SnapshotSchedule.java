@@ -1,6 +1,7 @@
 package dev.pileus.domain.options;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.CronExpression;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ public final class SnapshotSchedule {
     /// @throws IllegalArgumentException if it is malformed
     public static SnapshotSchedule of(String text, long id) {
         return new SnapshotSchedule(
-                parts(text)
+                CronExpression.entries(text).stream()
                         .filter(part -> !part.equals(STARTUP) && !part.equals("@never"))
                         .map(part -> entry(part, id))
                         .toList());
@@ -67,15 +68,9 @@ public final class SnapshotSchedule {
         return CronExpression.parse(cron);
     }
 
-    private static Stream<String> parts(String text) {
-        return Stream.of(text.toLowerCase(Locale.ROOT).split(", ", -1))
-                .map(String::strip)
-                .filter(part -> !part.isEmpty());
-    }
-
     /// Returns whether a schedule asks for a snapshot at each start of its instance.
     public static boolean includesStartup(String text) {
-        return parts(text).anyMatch(STARTUP::equals);
+        return CronExpression.entries(text).contains(STARTUP);
     }
 
     /// Validates the schedule of an instance.
@@ -87,7 +82,7 @@ public final class SnapshotSchedule {
             var _ = of(text, 0);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            if (parts(text).anyMatch(RUN_TOGETHER.asPredicate())) {
+            if (CronExpression.entries(text).stream().anyMatch(RUN_TOGETHER.asPredicate())) {
                 return Optional.of(
                         "Invalid schedule \"%s\": put a space after the comma between two entries, as in \"@daily, @weekly\""
                                 .formatted(text));

@@ -1,5 +1,6 @@
 package dev.pileus.domain.options;
 
+import dev.pileus.base.internal.Sizes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,12 +55,12 @@ public interface ValueRule {
 
     /// Returns the rule that accepts a number of bytes or bits, such as `10GiB`.
     static ValueRule size() {
-        return matching(Patterns.SIZE);
+        return value -> unless(Sizes.isWellFormed(value), "Invalid value: " + value);
     }
 
     /// Returns the rule that accepts a size such as `10GiB`, or a percentage.
     static ValueRule sizeOrPercent() {
-        return matching(Patterns.SIZE_OR_PERCENT);
+        return value -> value.matches("\\d{1,3}%") ? Optional.empty() : size().complaint(value);
     }
 
     /// Accepts an image compression program, optionally with arguments.
@@ -77,12 +78,8 @@ public interface ValueRule {
 
     /// The regular expressions of the rules.
     final class Patterns {
-        private static final String NUMBER_AND_UNIT =
-                "\\d+ ?(([kMGTPE]?B)|([KMGTPE]iB)|([kMGTPE]?bit)|([KMGTPE]ibit))?";
 
         static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
-        static final Pattern SIZE = Pattern.compile(NUMBER_AND_UNIT);
-        static final Pattern SIZE_OR_PERCENT = Pattern.compile(NUMBER_AND_UNIT + "|\\d{1,3}%");
 
         static final Pattern COMPRESSION = Pattern.compile("((gzip|bzip2|xz|zstd|none)( .*)?)?");
 

@@ -1,6 +1,7 @@
 package dev.pileus.domain.options;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import java.util.List;
 import java.util.Map;
 
@@ -12,6 +13,14 @@ public final class VolumeSizes {
     private static final long SMALLEST = 1 << 20;
 
     private VolumeSizes() {}
+
+    /// Parses the size of a volume or pool.
+    ///
+    /// @throws ApiException 400 if it is malformed or overflows a `long`
+    public static long bytes(String text) {
+        return Sizes.parse(text)
+                .orElseThrow(() -> new ApiException(400, "Invalid size \"%s\"".formatted(text)));
+    }
 
     /// Checks the size among the keys of a volume or pool.
     ///

@@ -9,9 +9,9 @@ import static dev.pileus.domain.options.ValueRule.sizeOrPercent;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;

@@ -8,8 +8,8 @@ import static dev.pileus.domain.options.ValueRule.oneOf;
 import static dev.pileus.domain.options.ValueRule.size;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.Sizes;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;

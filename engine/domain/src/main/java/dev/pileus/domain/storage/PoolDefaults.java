@@ -1,16 +1,17 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.VolumeSizes;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -70,7 +71,7 @@ public record PoolDefaults(String pool, String driver, Map<String, String> keys)
     /// @param size empty for no limit
     /// @throws ApiException 400 if the size is malformed or the pool has no quotas
     public void checkSize(String size) {
-        if (!size.isEmpty() && Sizes.bytes(size) > 0 && !hasQuotas()) {
+        if (!size.isEmpty() && VolumeSizes.bytes(size) > 0 && !hasQuotas()) {
             throw new ApiException(
                     400,
                     "Storage pool \"%s\" cannot limit the size of a volume: driver \"%s\" has no quotas"

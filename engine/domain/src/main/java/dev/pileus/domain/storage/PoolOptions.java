@@ -2,7 +2,7 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -61,7 +61,7 @@ final class PoolOptions {
         if (present.isEmpty()) {
             throw new ApiException(400, "Only a pool on a loop file can be resized");
         }
-        if (wanted.isEmpty() || Sizes.bytes(wanted) < Sizes.bytes(present)) {
+        if (wanted.isEmpty() || VolumeSizes.bytes(wanted) < VolumeSizes.bytes(present)) {
             throw new ApiException(400, "Pool cannot be shrunk");
         }
     }

@@ -1,7 +1,7 @@
 package dev.pileus.domain.volumes;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PoolFeature;
@@ -65,7 +65,7 @@ public final class CustomVolumes {
     VolumeSettings settings(StoredVolume volume) {
         var size = volume.config().getOrDefault("size", "");
         var limited = !size.isEmpty() && of(volume).has(PoolFeature.QUOTAS);
-        return new VolumeSettings(limited ? Sizes.bytes(size) : 0, "");
+        return new VolumeSettings(limited ? VolumeSizes.bytes(size) : 0, "");
     }
 
     /// Lists the custom volumes in the named pools.

@@ -24,15 +24,4 @@ class ValueRuleTest {
         assertThat(ValueRule.count().complaint("4294967296")).isPresent();
         assertThat(ValueRule.count().complaint("-1")).isPresent();
     }
-
-    @Test
-    void countsSizes() {
-        assertThat(Sizes.parse("512")).hasValue(512);
-        assertThat(Sizes.parse("5GB")).hasValue(5_000_000_000L);
-        assertThat(Sizes.parse("2KiB")).hasValue(2048);
-        assertThat(Sizes.parse("1 TiB")).hasValue(1L << 40);
-        assertThat(Sizes.parse("7EiB")).hasValue(7L << 60);
-        assertThat(Sizes.parse("9EiB")).isEmpty();
-        assertThat(Sizes.parse("x")).isEmpty();
-    }
 }

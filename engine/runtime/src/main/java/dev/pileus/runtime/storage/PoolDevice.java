@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public final class PoolDevice {
         var size = config.getOrDefault("size", "");
         return size.isEmpty()
                 ? Math.clamp(stateDir.toFile().getUsableSpace() / GIB / 5, 5, 30) * GIB
-                : Sizes.bytes(size);
+                : VolumeSizes.bytes(size);
     }
 
     /// Creates a sparse loop file that only root can read, or enlarges an existing one.

@@ -1,9 +1,9 @@
 package dev.pileus.domain.instances.power;
 
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.ContainerSpec.CpuShare;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.options.ValueRule;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,11 +1,12 @@
 package dev.pileus.domain.instances.rules;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,7 @@ public final class DiskLimits {
                                     key.equals(TOTAL) || key.equals(OF_POOL + claim.pool()))
                             .map(this::bytes)
                             .reduce(key.equals(TOTAL) ? images() + image : 0, DiskLimits::plus);
-            if (sum > Sizes.bytes(limit)) {
+            if (sum > VolumeSizes.bytes(limit)) {
                 throw new ApiException(
                         400,
                         "Reached maximum aggregate value \"%s\" for \"%s\" in project \"%s\""

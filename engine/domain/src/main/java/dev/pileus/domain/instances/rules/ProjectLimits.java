@@ -1,8 +1,8 @@
 package dev.pileus.domain.instances.rules;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.Collection;
 import java.util.HashMap;

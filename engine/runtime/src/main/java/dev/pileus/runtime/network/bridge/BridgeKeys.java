@@ -47,7 +47,7 @@ final class BridgeKeys {
                     .keys(NetworkKeys.mtu(), "bridge.mtu")
                     .keys(oneOf("standard", "fan"), Fan.MODE)
                     .keys(FanKeys.underlayRule(), Fan.UNDERLAY)
-                    .keys(Fan.Prefix.rule(), Fan.OVERLAY)
+                    .keys(Fan.networkRule(), Fan.OVERLAY)
                     .keys(oneOf("vxlan", "ipip"), "fan.type")
                     .keys(
                             like("(?!00(:00){5})[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}"),

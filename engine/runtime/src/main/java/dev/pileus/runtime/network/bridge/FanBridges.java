@@ -3,6 +3,7 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
 import dev.pileus.domain.networks.LocalNetwork;
@@ -53,7 +54,7 @@ final class FanBridges implements FanDriver {
     }
 
     @Override
-    public Fan.Prefix gatewaySubnet() {
+    public Subnet gatewaySubnet() {
         var host = HostCommand.network("fan");
         return Underlay.gatewaySubnet(
                 host.ip("-4", "route", "show", "default"), Underlay.addresses(host));
@@ -107,7 +108,7 @@ final class FanBridges implements FanDriver {
         if (underlay.isPresent()) {
             var subnet = Fan.of(network.config()).subnet(underlay.get().address());
             var mtu = mtu(network, underlay.get());
-            config.put("ipv4.address", subnet.address(1) + "/" + subnet.length());
+            config.put("ipv4.address", subnet.addressAt(1) + "/" + subnet.length());
             config.put("ipv4.nat", "false");
             config.put("bridge.mtu", Integer.toString(mtu));
             config.put(

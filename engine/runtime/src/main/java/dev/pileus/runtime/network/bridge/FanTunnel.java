@@ -124,7 +124,7 @@ final class FanTunnel {
     }
 
     private static String endpoint(Fan fan, String member) {
-        return fan.subnet(member).address(0);
+        return fan.subnet(member).addressAt(0);
     }
 
     /// Derives a locally administered MAC address from a member's address.

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.domain.networks.ForwardRule;
-import dev.pileus.domain.networks.IpLiterals;
 import dev.pileus.domain.networks.LocalNetwork;
 import java.net.Inet6Address;
 import java.net.InetAddress;

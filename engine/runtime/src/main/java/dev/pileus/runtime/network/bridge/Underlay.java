@@ -3,8 +3,8 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.Fan;
-import dev.pileus.domain.networks.Fan.Prefix;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ record Underlay(String device, String address, int mtu) {
     /// @param addresses the result of [#addresses]
     /// @param preferred the address in use, which is kept when a floating one appears beside it
     static Optional<Underlay> find(
-            HostFiles files, String addresses, Prefix subnet, String preferred) {
+            HostFiles files, String addresses, Subnet subnet, String preferred) {
         return ADDRESS.matcher(addresses)
                 .results()
                 .filter(line -> !line.group(1).equals("lo") && subnet.contains(line.group(2)))
@@ -51,7 +51,7 @@ record Underlay(String device, String address, int mtu) {
     ///
     /// @param routes the output of `ip -4 route show default`, which has the lowest metric first
     /// @throws ApiException 400 if there is not exactly one
-    static Prefix gatewaySubnet(String routes, String addresses) {
+    static Subnet gatewaySubnet(String routes, String addresses) {
         var route = DEVICE.matcher(routes);
         if (!route.find()) {
             throw refused("No default gateway for IPv4");
@@ -61,7 +61,7 @@ record Underlay(String device, String address, int mtu) {
                         .results()
                         .filter(line -> line.group(1).equals(route.group(1)))
                         .filter(line -> line.group(3) != null && !line.group(3).equals("/32"))
-                        .map(line -> Prefix.of(line.group(2) + line.group(3)))
+                        .map(line -> Fan.network(line.group(2) + line.group(3)))
                         .distinct()
                         .toList();
         if (subnets.size() != 1) {

@@ -1,8 +1,8 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.options.ValueRule;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static dev.pileus.runtime.storage.lvm.Lvm.LVM;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.runtime.storage.PoolDevice;
 import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.labels.LoopFile;
@@ -307,6 +307,6 @@ final class ThinPool {
     private long bytes(String key) {
         return config.getOrDefault(key, "").isEmpty()
                 ? 0
-                : Sizes.bytes(config.getOrDefault(key, ""));
+                : VolumeSizes.bytes(config.getOrDefault(key, ""));
     }
 }

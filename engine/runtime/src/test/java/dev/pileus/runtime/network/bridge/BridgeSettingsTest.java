@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.LocalNetwork;
-import dev.pileus.domain.networks.Subnet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

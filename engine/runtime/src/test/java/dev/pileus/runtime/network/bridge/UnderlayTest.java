@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.domain.networks.Fan;
-import dev.pileus.domain.networks.Fan.Prefix;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.runtime.HostFiles;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ class UnderlayTest {
         "10.9.0.0/24, '', ''"
     })
     void keepsItsAddressOrTakesTheFirst(String subnet, String before, String expected) {
-        var found = Underlay.find(new HostFiles(folder), ADDRESSES, Prefix.of(subnet), before);
+        var found = Underlay.find(new HostFiles(folder), ADDRESSES, Fan.network(subnet), before);
         assertThat(found.map(one -> one.device() + " " + one.address()).orElse(""))
                 .isEqualTo(expected);
     }

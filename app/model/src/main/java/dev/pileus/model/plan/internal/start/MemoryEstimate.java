@@ -1,6 +1,7 @@
 package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.api.Instance;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -8,17 +9,17 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.internal.MeasuredUsage;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /// Estimates the memory that members have free, and that instances need on another member, in
 /// bytes. Not thread-safe.
 public final class MemoryEstimate {
     private static final long MACHINE_DEFAULT = 1L << 30;
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(?:([kKMGTP])(i?))?B?");
+
+    /// Caps a limit, so that sums of limits cannot overflow.
+    private static final long LARGEST = 1L << 48;
 
     private final ClusterImage image;
     private final Map<String, List<Instance>> residents;
@@ -106,15 +107,6 @@ public final class MemoryEstimate {
                     ? OptionalLong.of(MACHINE_DEFAULT)
                     : OptionalLong.empty();
         }
-        var size = SIZE.matcher(text);
-        if (!size.matches()) {
-            return OptionalLong.empty();
-        }
-        int power =
-                size.group(2) == null
-                        ? 0
-                        : "KMGTP".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
-        double unit = Math.pow("i".equals(size.group(3)) ? 1024 : 1000, power);
-        return OptionalLong.of((long) Math.min(Long.parseLong(size.group(1)) * unit, 0x1p48));
+        return Sizes.parse(text).stream().map(bytes -> Math.min(bytes, LARGEST)).findFirst();
     }
 }

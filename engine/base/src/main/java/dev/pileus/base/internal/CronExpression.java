@@ -1,17 +1,19 @@
-package dev.pileus.domain.options;
+package dev.pileus.base.internal;
 
 import java.time.LocalDateTime;
 import java.time.Month;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A cron expression of five fields, with lists, ranges, steps and English names. It only tests a
 /// given minute: searching for the next match, as cron libraries do, takes minutes for a date that
 /// never comes. Immutable.
-final class CronExpression {
+public final class CronExpression {
     private static final Pattern ITEM =
             Pattern.compile("(?:\\*|(\\w{1,3})(?:-(\\w{1,3}))?)(?:/([1-9]\\d?))?");
     private static final List<String> MONTHS =
@@ -46,7 +48,7 @@ final class CronExpression {
     /// Parses an expression in lower case.
     ///
     /// @throws IllegalArgumentException if it is malformed
-    static CronExpression parse(String text) {
+    public static CronExpression parse(String text) {
         var fields = text.split("\\s+", -1);
         if (fields.length != 5) {
             throw new IllegalArgumentException("Not five fields: " + text);
@@ -54,8 +56,16 @@ final class CronExpression {
         return new CronExpression(fields);
     }
 
+    /// Splits a `snapshots.schedule` into its expressions and aliases, in lower case.
+    public static List<String> entries(String schedule) {
+        return Stream.of(schedule.toLowerCase(Locale.ROOT).split(", ", -1))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
+    }
+
     private static Field field(String text, int least, int most, List<String> names) {
-        var values = new HashSet<Integer>();
+        var values = new TreeSet<Integer>();
         for (var item : text.split(",", -1)) {
             var match = ITEM.matcher(item);
             if (!match.matches()) {
@@ -82,21 +92,43 @@ final class CronExpression {
         return names.contains(text) ? least + names.indexOf(text) : Integer.parseInt(text);
     }
 
+    /// Returns the matching minutes. Like the other fields' values, they are in ascending order.
+    public List<Integer> minutes() {
+        return List.copyOf(minute.values());
+    }
+
+    public List<Integer> hours() {
+        return List.copyOf(hour.values());
+    }
+
+    public List<Integer> days() {
+        return List.copyOf(day.values());
+    }
+
+    public List<Integer> months() {
+        return List.copyOf(month.values());
+    }
+
+    /// Returns the matching days of the week, where 0 is Sunday.
+    public List<Integer> weekdays() {
+        return weekday.values().stream().map(one -> one % SUNDAY).distinct().sorted().toList();
+    }
+
     /// Returns whether the hour field is a wildcard, so that the expression names no time of day.
-    boolean isHourly() {
+    public boolean isHourly() {
         return hour.wildcard();
     }
 
     /// Returns whether no date can ever match, as for 31 February. The weekday field cannot cause
     /// that, since every existing date falls on every weekday in some year.
-    boolean isNeverDue() {
+    public boolean isNeverDue() {
         var firstDay = Collections.min(day.values());
         return (day.wildcard() || weekday.wildcard())
                 && month.values().stream().allMatch(one -> Month.of(one).maxLength() < firstDay);
     }
 
     /// Returns whether a minute matches. If both day fields are restricted, either may match.
-    boolean matches(LocalDateTime time) {
+    public boolean matches(LocalDateTime time) {
         var byDate = day.has(time.getDayOfMonth());
         var ofWeek = time.getDayOfWeek().getValue();
         var byWeekday = weekday.has(ofWeek) || weekday.has(ofWeek % SUNDAY);

@@ -1,4 +1,4 @@
-package dev.pileus.domain.networks;
+package dev.pileus.base.internal;
 
 import java.net.InetAddress;
 import java.util.Comparator;
@@ -11,7 +11,7 @@ public final class IpLiterals {
     /// with leading zeros and IPv6 zones, which Java would also parse.
     private static final Pattern LITERAL =
             Pattern.compile(
-                    "((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})|[0-9a-fA-F]*:[0-9a-fA-F:]+");
+                    "((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})|[0-9a-fA-F]*:[0-9a-fA-F:.]+");
 
     /// Two or more groups of an IPv6 address that are zero, with the colons around them.
     private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?:$|:)");
@@ -43,7 +43,7 @@ public final class IpLiterals {
     }
 
     /// Returns the short form of an address, and any other text unchanged.
-    static String normalized(String text) {
+    public static String normalized(String text) {
         return parse(text).map(IpLiterals::text).orElse(text);
     }
 }
