@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
 
 /// Walks the headers of a tar stream to find a backup's `index.yaml` and to check that the stream
 /// is complete. Unpacks nothing. A scanner is used for one scan only.
+///
+/// Does not use Commons Compress, which refuses sparse files of 2 GiB and more, and reads extended
+/// headers whatever their size.
 final class TarScanner {
     private static final int BLOCK = 512;
     private static final int LARGEST_TEXT = 8 << 20;

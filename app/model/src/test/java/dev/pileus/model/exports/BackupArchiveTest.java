@@ -85,6 +85,15 @@ class BackupArchiveTest {
     }
 
     @Test
+    void acceptsALargeSparseFile() throws IOException {
+        var header =
+                entry("pax", 'x', "22 GNU.sparse.major=1\n36 GNU.sparse.realsize=966367641600\n");
+        var holes = entry("backup/disk", '0', "1\n966367641600\n0\n");
+
+        assertThat(verify(join(header, holes, INDEX, END)).name()).isEqualTo("web");
+    }
+
+    @Test
     void refusesOtherFiles() throws IOException {
         var text = "name: web\n".repeat(100).getBytes(UTF_8);
         var image = join(entry("metadata.yaml", '0', "architecture: x86_64\n"), END);
