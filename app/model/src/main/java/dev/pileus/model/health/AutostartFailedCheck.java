@@ -10,6 +10,7 @@ import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.Availability;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ final class AutostartFailedCheck implements HealthCheck {
     /// start without a warning. Elsewhere, a stopped instance may only be awaiting its turn.
     private static void byUnavailability(CheckRun run, Set<InstanceKey> reported) {
         var members =
-                Stream.of(UnavailableNames.POOL_WARNING, UnavailableNames.NETWORK_WARNING)
+                Stream.of(Availability.POOL_WARNING, Availability.NETWORK_WARNING)
                         .flatMap(type -> run.warnings(type).stream())
                         .map(Warning::location)
                         .collect(Collectors.toSet());

@@ -35,7 +35,6 @@ final class CheckRun {
     private final CheckId code;
     private final ClusterImage image;
     private final HealthSurvey survey;
-    private final UnavailableNames unavailable;
     private final Instant now;
     private final List<CheckFinding> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
@@ -45,16 +44,10 @@ final class CheckRun {
 
     private Optional<Phrase> exemption = Optional.empty();
 
-    CheckRun(
-            CheckId code,
-            ClusterImage image,
-            HealthSurvey survey,
-            UnavailableNames unavailable,
-            Instant now) {
+    CheckRun(CheckId code, ClusterImage image, HealthSurvey survey, Instant now) {
         this.code = code;
         this.image = image;
         this.survey = survey;
-        this.unavailable = unavailable;
         this.now = now;
     }
 
@@ -64,10 +57,6 @@ final class CheckRun {
 
     HealthSurvey survey() {
         return survey;
-    }
-
-    UnavailableNames unavailable() {
-        return unavailable;
     }
 
     Instant now() {

@@ -5,6 +5,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.Availability;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ final class HalfCreatedCheck implements HealthCheck {
                     run,
                     "pool",
                     pools,
-                    seesWarnings ? run.warnings(UnavailableNames.POOL_WARNING) : List.of());
+                    seesWarnings ? run.warnings(Availability.POOL_WARNING) : List.of());
         }
         var networks = new LinkedHashMap<Entity, String>();
         if (run.has(Part.NETWORKS)) {
@@ -43,7 +44,7 @@ final class HalfCreatedCheck implements HealthCheck {
                     run,
                     "network",
                     networks,
-                    seesWarnings ? run.warnings(UnavailableNames.NETWORK_WARNING) : List.of());
+                    seesWarnings ? run.warnings(Availability.NETWORK_WARNING) : List.of());
         }
     }
 
@@ -66,7 +67,11 @@ final class HalfCreatedCheck implements HealthCheck {
                 run.image().members().isEmpty()
                         ? run.image().server().environment().serverName()
                         : first.location();
-        var names = run.unavailable().of(first);
+        var names =
+                Availability.causes(run.image(), first)
+                        .map(item -> Finding.subject(item.project(), item.name()))
+                        .sorted()
+                        .toList();
         run.found(
                 Severity.ERROR,
                 kind + "@" + member,

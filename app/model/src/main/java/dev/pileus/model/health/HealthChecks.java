@@ -92,24 +92,18 @@ public final class HealthChecks {
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
         var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
-        var unavailable = new Surveyor(api, MEMBER_TIMEOUT, time).unavailable(image);
-        return assess(image, survey.with(ceph), unavailable, time.instant());
+        return assess(image, survey.with(ceph), time.instant());
     }
 
     /// Does what [#evaluate] does, with each check under its own code. Not API.
     public static Assessment assess(ClusterImage image, HealthSurvey survey, Instant now) {
-        return assess(image, survey, UnavailableNames.NONE, now);
-    }
-
-    static Assessment assess(
-            ClusterImage image, HealthSurvey survey, UnavailableNames unavailable, Instant now) {
         var findings = new ArrayList<CheckFinding>();
         var unchecked = new ArrayList<Assessment.Skipped>();
         var passed = new ArrayList<CheckId>();
         var notApplicable = new ArrayList<Assessment.Skipped>();
         for (var entry : CheckRegistry.ALL) {
             var code = entry.id();
-            var run = new CheckRun(code, image, survey, unavailable, now);
+            var run = new CheckRun(code, image, survey, now);
             entry.check().run(run);
             findings.addAll(run.findings());
             run.gap().ifPresent(reason -> unchecked.add(new Assessment.Skipped(code, reason)));

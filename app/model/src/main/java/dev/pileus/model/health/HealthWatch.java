@@ -1,6 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.api.Warning;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.internal.HealthState;
@@ -39,7 +38,6 @@ public final class HealthWatch implements AutoCloseable {
 
     private static final Duration CEPH_INTERVAL = Duration.ofSeconds(30);
 
-    private final Surveyor surveyor;
     private final IncrementalSurvey rolling;
     private final Function<ClusterImage, CephSurvey> cephSource;
     private final MuteBook mutes;
@@ -58,10 +56,6 @@ public final class HealthWatch implements AutoCloseable {
     private volatile HealthSurvey survey = HealthSurvey.NONE;
     private volatile CephSurvey ceph = new CephSurvey.Unasked();
     private volatile boolean surveyed;
-    private volatile UnavailableNames unavailable = UnavailableNames.NONE;
-
-    /// The warnings for which `unavailable` was read. Only the survey's thread uses them.
-    private List<Warning> surveyedWarnings = List.of();
 
     /// The latest outcome of the continuous health checks: none yet, a report, or a failure.
     public sealed interface State {
@@ -87,7 +81,6 @@ public final class HealthWatch implements AutoCloseable {
             MuteBook mutes,
             InstantSource time,
             Consumer<HealthState> listener) {
-        this.surveyor = surveyor;
         this.rolling = new IncrementalSurvey(surveyor);
         this.cephSource = cephSource;
         this.image = first;
@@ -234,10 +227,8 @@ public final class HealthWatch implements AutoCloseable {
         }
         if (outdated.getAndSet(false)) {
             rolling.outdate();
-            surveyedWarnings = List.of();
         }
         try {
-            askUnavailable(now);
             boolean more = rolling.round(now, time.instant());
             var newest = rolling.survey();
             boolean news = !surveyed || !newest.equals(survey);
@@ -253,15 +244,6 @@ public final class HealthWatch implements AutoCloseable {
         }
     }
 
-    private void askUnavailable(ClusterImage now) throws InterruptedException {
-        var warnings = UnavailableNames.unnamed(now.warnings());
-        if (!warnings.equals(surveyedWarnings)) {
-            unavailable = surveyor.unavailable(now);
-            surveyedWarnings = warnings;
-            evaluation.ask();
-        }
-    }
-
     private static boolean isPending(ClusterImage image) {
         return image.pending().stream().anyMatch(HealthChecks.PARTS::contains);
     }
@@ -273,10 +255,7 @@ public final class HealthWatch implements AutoCloseable {
                         || (!isPending(now) && (surveyed || !now.isRead()));
         HealthState state;
         try {
-            var report =
-                    mutes.applyTo(
-                            HealthChecks.assess(
-                                    now, survey.with(ceph), unavailable, time.instant()));
+            var report = mutes.applyTo(HealthChecks.assess(now, survey.with(ceph), time.instant()));
             state = new HealthState.Checked(report, settled, mutes.notice());
         } catch (RuntimeException failure) {
             LOG.error("The health checks failed", failure);

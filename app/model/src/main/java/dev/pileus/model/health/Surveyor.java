@@ -16,7 +16,6 @@ import dev.pileus.model.store.MemberReport;
 import dev.pileus.model.store.ParallelReads;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +38,6 @@ final class Surveyor implements IncrementalSurvey.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(Surveyor.class);
     private static final int AT_ONCE = 8;
-    private static final String UNAVAILABLE = "Unavailable";
 
     private static final String BACKUPS =
             """
@@ -212,46 +210,6 @@ final class Surveyor implements IncrementalSurvey.Source {
                                     counts.merge(new InstanceKey(row[0], row[1]), 1, Integer::sum));
                 });
         return counts;
-    }
-
-    /// Asks each member that has an unnamed warning which of its pools or networks are unavailable.
-    UnavailableNames unavailable(ClusterImage image) throws InterruptedException {
-        var scopes =
-                UnavailableNames.unnamed(image.warnings()).stream()
-                        .map(UnavailableNames.Scope::of)
-                        .distinct()
-                        .filter(one -> !hasFailed(image, one.member()))
-                        .toList();
-        var names = new ConcurrentHashMap<UnavailableNames.Scope, List<String>>();
-        ParallelReads.forEach(scopes, AT_ONCE, one -> names.put(one, unavailable(image, one)));
-        return new UnavailableNames(names);
-    }
-
-    private List<String> unavailable(ClusterImage image, UnavailableNames.Scope scope) {
-        var member = image.members().isEmpty() ? "" : scope.member();
-        var names = new ArrayList<String>();
-        try {
-            if (scope.warningType().equals(UnavailableNames.POOL_WARNING)) {
-                for (var pool : image.definitions().pools()) {
-                    if (api().storagePools()
-                            .getAt(member, pool.name())
-                            .status()
-                            .equals(UNAVAILABLE)) {
-                        names.add(pool.name());
-                    }
-                }
-            } else {
-                for (var network : image.definitions().networks()) {
-                    var local = api().networks().getAt(network.project(), member, network.name());
-                    if (local.status().equals(UNAVAILABLE)) {
-                        names.add(Finding.subject(network.project(), network.name()));
-                    }
-                }
-            }
-        } catch (ClientException | IllegalArgumentException failed) {
-            LOG.debug("Cannot ask {} what is unavailable: {}", member, failed.getMessage());
-        }
-        return List.copyOf(names);
     }
 
     private static <T> Optional<T> attempt(Supplier<T> request) {

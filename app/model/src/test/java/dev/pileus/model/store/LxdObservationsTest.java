@@ -145,6 +145,24 @@ class LxdObservationsTest {
     }
 
     @Test
+    void namesTheUnavailableNetworkOfAStandaloneServer() throws InterruptedException {
+        var scene =
+                Scene.of(Software.LXD_6_9)
+                        .standalone()
+                        .network("lan", "bridge")
+                        .network("wan", "bridge")
+                        .warning("none", Availability.NETWORK_WARNING);
+        lxd.answer("/1.0/networks/lan", Map.of("status", "Unavailable"));
+        lxd.answer("/1.0/networks/wan", Map.of("status", "Created"));
+
+        var image = observe(scene.image(), Instant.EPOCH);
+
+        assertThat(Availability.causes(image, image.warnings().getFirst()))
+                .map(Availability.Item::name)
+                .containsExactly("lan");
+    }
+
+    @Test
     void readsPlacementGroupsAgainOnlyIfOneIsNewOrTheyAreOld() throws InterruptedException {
         var path = "/1.0/placement-groups";
         lxd.answer(path, List.of());

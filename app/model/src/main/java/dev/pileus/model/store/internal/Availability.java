@@ -1,5 +1,6 @@
 package dev.pileus.model.store.internal;
 
+import dev.pileus.api.Warning;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,18 @@ public record Availability(Map<Item, State> states) {
 
     public static boolean lacksQemu(ClusterImage image, String member) {
         return find(image, new Item(member, Kind.QEMU, "", "")).equals(Optional.of(State.MISSING));
+    }
+
+    /// Returns the pools or networks that may have caused a warning. Incus 7 does not name the
+    /// network in the warning itself.
+    public static Stream<Item> causes(ClusterImage image, Warning warning) {
+        var kind = warning.type().equals(POOL_WARNING) ? Kind.POOL : Kind.NETWORK;
+        return Observations.of(image).get(Availability.class).stream()
+                .flatMap(all -> all.states.entrySet().stream())
+                .filter(one ->
+                        one.getValue() == State.UNAVAILABLE || one.getValue() == State.MISSING)
+                .map(Map.Entry::getKey)
+                .filter(item -> item.kind() == kind && item.member().equals(warning.location()));
     }
 
     /// Returns the members with an unresolved warning of a type.

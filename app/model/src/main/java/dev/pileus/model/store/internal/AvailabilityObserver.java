@@ -71,8 +71,9 @@ final class AvailabilityObserver implements ApiObserver {
     }
 
     private static Stream<Item> answering(ClusterImage image, Stream<Item> items) {
-        return items.filter(
-                item -> image.member(item.member()).filter(MemberImage::answers).isPresent());
+        return items.filter(item ->
+                image.members().isEmpty()
+                        || image.member(item.member()).filter(MemberImage::answers).isPresent());
     }
 
     private static Stream<Item> warned(ClusterImage image) {
@@ -119,7 +120,7 @@ final class AvailabilityObserver implements ApiObserver {
     }
 
     private static State read(ServerApi api, ClusterImage image, Item item) {
-        var member = item.member();
+        var member = image.members().isEmpty() ? "" : item.member();
         return switch (item.kind()) {
             case POOL -> state(api.storagePools().getAt(member, item.name()).status());
             case INTERFACE -> exists(api, member, item.name()) ? State.AVAILABLE : State.MISSING;
