@@ -7,6 +7,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionSurvey;
@@ -15,7 +16,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import javafx.scene.Node;
@@ -92,15 +92,9 @@ final class CreationFailure {
     /// Returns the server's error message if this console's last change to the pool or network was
     /// a failed creation; otherwise a text saying that the reason is unknown.
     private Phrase reason(DefinitionRequest request) {
-        var ofCreation = "definitions." + request.kind().word + ".";
-        return context.plans().lastOutcome(request.entity()).stream()
-                .flatMap(outcome -> outcome.remarks().stream())
-                .filter(remark -> remark.tone() == Tone.DANGER)
-                .filter(remark ->
-                        remark.headline() instanceof Phrase.Keyed text
-                                && text.key().startsWith(ofCreation))
-                .map(Remark::detail)
-                .findFirst()
+        return context.plans()
+                .lastOutcome(request.entity())
+                .flatMap(DefinitionPlan::failureIn)
                 .orElse(Phrase.of("definitions.failure.unknown"));
     }
 

@@ -3,10 +3,14 @@ package dev.pileus.model.definitions;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -64,6 +68,19 @@ public record DefinitionPlan(
     public String key() {
         return "definitions." + wanted.kind().word + ".";
     }
+
+    /// Returns why a creation has failed; empty after a success, and for any other change.
+    public static Optional<Phrase> failureIn(Outcome outcome) {
+        boolean ofCreation =
+                outcome.states().keySet().stream()
+                        .anyMatch(row ->
+                                row instanceof Step step && step.task() instanceof CreationTask);
+        return ofCreation && !outcome.isDone()
+                ? Optional.of(outcome.remarks().getFirst().detail())
+                : Optional.empty();
+    }
+
+    private sealed interface CreationTask extends Task {}
 
     @Override
     public List<Object> arguments() {
@@ -180,7 +197,7 @@ public record DefinitionPlan(
                                 Phrase.of("definitions.silent.detail")));
     }
 
-    private record Define(DefinitionRequest wanted, String member) implements Task {
+    private record Define(DefinitionRequest wanted, String member) implements CreationTask {
         private static final String THERE_ALREADY = "already defined";
 
         /// Defines the pool or network on one member. Ignores an "already defined" error, since the
@@ -197,7 +214,7 @@ public record DefinitionPlan(
         }
     }
 
-    private record Correct(DefinitionRequest wanted, String member) implements Task {
+    private record Correct(DefinitionRequest wanted, String member) implements CreationTask {
         @Override
         public void run(ServerApi server) {
             wanted.correct(server, member);
@@ -206,7 +223,7 @@ public record DefinitionPlan(
 
     private record Create(
             DefinitionRequest wanted, Map<String, String> common, List<String> members)
-            implements Task {
+            implements CreationTask {
         private static final int AT_ONCE = 8;
         private static final int NAMED = 10;
 

@@ -2,10 +2,12 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.function.Function;
 
 /// Formats the effect of a plan on the database quorum as phrases.
 public final class QuorumTexts {
@@ -21,6 +23,24 @@ public final class QuorumTexts {
                 tone,
                 new Phrase.Joined(" ", List.of(mark, verdict(member, forecast))),
                 leadership(member, forecast));
+    }
+
+    /// Returns a verdict without its note on the database leader, which may change at any time.
+    public static Remark withoutLeader(Remark verdict) {
+        return verdict.detail() instanceof Phrase.Told(LeaderNote _)
+                ? new Remark(verdict.tone(), verdict.headline())
+                : verdict;
+    }
+
+    private record LeaderNote(Phrase text) implements Function<Messages, String> {
+        static Phrase of(String key, Object... arguments) {
+            return new Phrase.Told(new LeaderNote(Phrase.of(key, arguments)));
+        }
+
+        @Override
+        public String apply(Messages messages) {
+            return messages.text(text);
+        }
     }
 
     /// The verdict, e.g. "Quorum stays 3 of 3; if node3 goes down afterwards: 2 of 3, and node2 is
@@ -65,9 +85,9 @@ public final class QuorumTexts {
     /// Describes what happens to the database leadership; empty if unknown.
     private static Phrase leadership(String member, QuorumForecast forecast) {
         return switch (forecast.leadership()) {
-            case ELSEWHERE -> Phrase.of("plan.leadership.elsewhere");
-            case MOVES_FIRST -> Phrase.of("plan.leadership.movesFirst", member);
-            case STAYS_HERE -> Phrase.of("plan.leadership.staysHere", member);
+            case ELSEWHERE -> LeaderNote.of("plan.leadership.elsewhere");
+            case MOVES_FIRST -> LeaderNote.of("plan.leadership.movesFirst", member);
+            case STAYS_HERE -> LeaderNote.of("plan.leadership.staysHere", member);
             case UNKNOWN -> Phrase.verbatim("");
         };
     }

@@ -5,6 +5,9 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.members.InstanceTexts;
+import dev.pileus.model.members.QuorumTexts;
+import dev.pileus.model.plan.Destination;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
@@ -30,7 +33,11 @@ import java.util.stream.Stream;
 /// out what changes without changing the effect: the leader, reasons, totals and stock commands.
 final class Consequences {
     private static final Messages SYMBOLS = Messages.symbolic();
-    private static final String PROBABLY = "placement.to.probably";
+
+    /// The symbol of a probable target, without the member.
+    private static final String PROBABLY =
+            SYMBOLS.text(InstanceTexts.destination("", new Destination.Probably("")))
+                    .replace("[]", "");
 
     /// Matches a remark's tone and the glyph after it, which only repeats the tone.
     private static final Pattern GLYPH =
@@ -73,7 +80,8 @@ final class Consequences {
                     new Consequence(
                             "step: " + row(facts.rows().get(index)), row(texts.rows().get(index))));
         }
-        facts.verdicts().forEach(verdict -> all.add(remark(withoutLeader(verdict), messages)));
+        facts.verdicts()
+                .forEach(verdict -> all.add(remark(QuorumTexts.withoutLeader(verdict), messages)));
         warnings(plan, facts).map(one -> remark(one, messages)).distinct().forEach(all::add);
         plan.acknowledgement()
                 .ifPresent(statement ->
@@ -118,12 +126,6 @@ final class Consequences {
 
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
         return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions()).flatMap(List::stream);
-    }
-
-    private static Remark withoutLeader(Remark verdict) {
-        return SYMBOLS.text(verdict.detail()).startsWith("plan.leadership.")
-                ? new Remark(verdict.tone(), verdict.headline())
-                : verdict;
     }
 
     private static Consequence remark(Remark remark, Messages messages) {

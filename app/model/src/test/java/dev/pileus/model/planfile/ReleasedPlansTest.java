@@ -52,6 +52,18 @@ class ReleasedPlansTest {
                 .isEqualTo(PlanFormat.text(PlanFormat.load(path)));
     }
 
+    /// A saved consequence is a message key with its arguments, also one that no sample shows.
+    @Test
+    void keepsTheKeysThatSavedPlansMayHold() throws IOException {
+        var keys = Files.readAllLines(ReleasedPlans.INPUTS.resolve("fde26e25/plan-keys.txt"));
+
+        assertThat(keys)
+                .isNotEmpty()
+                .filteredOn(key -> SamplePlans.ENGLISH.text(key).equals(key))
+                .as("keys whose renaming or removal voids saved plans")
+                .isEmpty();
+    }
+
     @Test
     void coversEveryReleasedRequest() throws IOException {
         var saved = new HashSet<String>();

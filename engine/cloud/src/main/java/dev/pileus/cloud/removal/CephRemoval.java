@@ -131,7 +131,8 @@ public final class CephRemoval {
                     List.of(Notice.error("removal.unasked", name()), e.notice()),
                     List.of(),
                     List.of(),
-                    0);
+                    0,
+                    false);
         }
     }
 
@@ -150,15 +151,18 @@ public final class CephRemoval {
         if (status.hasDaemons(name())) {
             notices.addAll(ceph.checkRemoval(name()));
         }
+        var lostMonitor = Optional.<Notice>empty();
         if (hasMonitor(status, leaving)) {
-            checkMonitorCount(status).ifPresent(notices::add);
+            lostMonitor = checkMonitorCount(status);
+            lostMonitor.ifPresent(notices::add);
             steps.add(Step.HAND_OVER);
         }
         if (osds > 0) {
             steps.add(Step.DRAIN);
         }
         steps.addAll(List.of(Step.PURGE, Step.CLEAN_UP));
-        return new RemovalCheck(notices, steps, names(successors(status)), osds);
+        return new RemovalCheck(
+                notices, steps, names(successors(status)), osds, lostMonitor.isPresent());
     }
 
     /// Returns a notice if the leaving member's monitor is not replaced: an error if a member that

@@ -11,11 +11,17 @@ import java.util.List;
 ///   asked
 /// @param successors the members that get a monitor, a manager and a metadata server
 /// @param osds the number of the member's OSDs
+/// @param losesMonitor whether Ceph is left with fewer monitors, since no member takes over
 public record RemovalCheck(
-        List<Notice> notices, List<CephRemoval.Step> steps, List<String> successors, int osds) {
+        List<Notice> notices,
+        List<CephRemoval.Step> steps,
+        List<String> successors,
+        int osds,
+        boolean losesMonitor) {
     /// The result for a member that runs no Ceph daemons set up by Pileus: there is nothing to
     /// remove.
-    public static final RemovalCheck NOTHING = new RemovalCheck(List.of(), List.of(), List.of(), 0);
+    public static final RemovalCheck NOTHING =
+            new RemovalCheck(List.of(), List.of(), List.of(), 0, false);
 
     public RemovalCheck {
         notices = List.copyOf(notices);
@@ -25,15 +31,10 @@ public record RemovalCheck(
 
     /// Returns a check result that forbids the removal with the given error.
     public static RemovalCheck refused(Notice error) {
-        return new RemovalCheck(List.of(error), List.of(), List.of(), 0);
+        return new RemovalCheck(List.of(error), List.of(), List.of(), 0, false);
     }
 
     public boolean isRefused() {
         return Notice.anyError(notices);
-    }
-
-    /// Returns whether Ceph would be left with fewer monitors, since no member takes over.
-    public boolean losesMonitor() {
-        return notices.stream().anyMatch(notice -> notice.key().startsWith("removal.monitors."));
     }
 }

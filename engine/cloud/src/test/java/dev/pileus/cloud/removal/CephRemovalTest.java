@@ -71,7 +71,9 @@ class CephRemovalTest {
     @Test
     void handsOverDrainsPurgesAndCleansUp() {
         assertThat(removal("m1").check())
-                .isEqualTo(new RemovalCheck(List.of(), List.of(Step.values()), List.of("m4"), 1));
+                .isEqualTo(
+                        new RemovalCheck(
+                                List.of(), List.of(Step.values()), List.of("m4"), 1, false));
         assertThat(ceph.changes).isEmpty();
 
         removal("m1").run(progress);
