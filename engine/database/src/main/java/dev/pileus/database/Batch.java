@@ -14,8 +14,23 @@ public record Batch(List<Statement> statements) {
         return new Batch(List.of(statements));
     }
 
+    /// Returns a batch of a single statement, as [Builder#run] adds it.
+    public static Batch run(String sql, @Nullable Object... arguments) {
+        return builder().run(sql, arguments).build();
+    }
+
+    /// Returns a batch of a single statement, as [Builder#one] adds it.
+    public static Batch one(String sql, @Nullable Object... arguments) {
+        return builder().one(sql, arguments).build();
+    }
+
     public static Batch empty() {
         return new Batch(List.of());
+    }
+
+    /// Returns this batch followed by another.
+    public Batch and(Batch next) {
+        return builder().add(this).add(next).build();
     }
 
     public boolean isEmpty() {

@@ -2,7 +2,10 @@ package dev.pileus.domain;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The change counter of a row, for optimistic locking. Read it before the object's other data: a
 /// decision whose batch contains [#next] is then retried after any concurrent change.
@@ -23,23 +26,30 @@ public record Revision(String table, long id, long number) {
     /// Returns a batch that conflicts if the row has changed. It does not increment the revision,
     /// so several such batches can succeed concurrently.
     public Batch unchanged() {
-        return Batch.builder()
-                .one(
-                        "UPDATE %s SET revision = revision WHERE id = ? AND revision = ?"
-                                .formatted(table),
-                        id,
-                        number)
-                .build();
+        return guarded("UPDATE %s SET revision = revision".formatted(table));
     }
 
     /// Returns a batch that increments the revision, and conflicts if the row has changed.
     public Batch next() {
-        return Batch.builder()
-                .one(
-                        "UPDATE %s SET revision = revision + 1 WHERE id = ? AND revision = ?"
-                                .formatted(table),
-                        id,
-                        number)
-                .build();
+        return guarded("UPDATE %s SET revision = revision + 1".formatted(table));
+    }
+
+    /// Returns a batch like [#next] that also sets columns.
+    ///
+    /// @param assignments SQL such as `name = ?`
+    public Batch update(String assignments, @Nullable Object... values) {
+        return guarded(
+                "UPDATE %s SET %s, revision = revision + 1".formatted(table, assignments), values);
+    }
+
+    /// Returns a batch that deletes the row, and conflicts if it has changed.
+    public Batch delete() {
+        return guarded("DELETE FROM " + table);
+    }
+
+    private Batch guarded(String sql, @Nullable Object... values) {
+        return Batch.one(
+                sql + " WHERE id = ? AND revision = ?",
+                Stream.concat(Arrays.stream(values), Stream.of(id, number)).toArray());
     }
 }

@@ -100,34 +100,28 @@ final class BackupsRepository {
             String name,
             NewBackup wanted,
             Instant now) {
-        return Batch.builder()
-                .one(
-                        "INSERT INTO backups (%s, node_id, file, name, creation_date, expiry_date, without_snapshots) VALUES (?, ?, ?, ?, ?, ?, ?)"
-                                .formatted(column(owner)),
-                        owner.id(),
-                        member,
-                        file,
-                        name,
-                        now.toString(),
-                        wanted.expiresAt().isAfter(Instant.EPOCH)
-                                ? wanted.expiresAt().toString()
-                                : null,
-                        wanted.withoutSnapshots())
-                .build();
+        return Batch.one(
+                "INSERT INTO backups (%s, node_id, file, name, creation_date, expiry_date, without_snapshots) VALUES (?, ?, ?, ?, ?, ?, ?)"
+                        .formatted(column(owner)),
+                owner.id(),
+                member,
+                file,
+                name,
+                now.toString(),
+                wanted.expiresAt().isAfter(Instant.EPOCH) ? wanted.expiresAt().toString() : null,
+                wanted.withoutSnapshots());
     }
 
     static Batch complete(String file) {
-        return Batch.builder().run("UPDATE backups SET whole = 1 WHERE file = ?", file).build();
+        return Batch.run("UPDATE backups SET whole = 1 WHERE file = ?", file);
     }
 
     static Batch rename(StoredBackup backup, String name) {
-        return Batch.builder()
-                .one(
-                        "UPDATE backups SET name = ? WHERE file = ? AND name = ?",
-                        name,
-                        backup.file(),
-                        backup.name())
-                .build();
+        return Batch.one(
+                "UPDATE backups SET name = ? WHERE file = ? AND name = ?",
+                name,
+                backup.file(),
+                backup.name());
     }
 
     /// Returns a batch that detaches a backup from its instance or volume, which marks its file for
@@ -135,16 +129,14 @@ final class BackupsRepository {
     ///
     /// @param whole whether to discard it even if it is complete
     static Batch discard(String file, boolean whole) {
-        return Batch.builder()
-                .run(
-                        "UPDATE backups SET instance_id = NULL, storage_volume_id = NULL WHERE file = ? AND whole <= ?",
-                        file,
-                        whole)
-                .build();
+        return Batch.run(
+                "UPDATE backups SET instance_id = NULL, storage_volume_id = NULL WHERE file = ? AND whole <= ?",
+                file,
+                whole);
     }
 
     static Batch delete(String file) {
-        return Batch.builder().run("DELETE FROM backups WHERE file = ?", file).build();
+        return Batch.run("DELETE FROM backups WHERE file = ?", file);
     }
 
     private static String column(BackupOwner owner) {

@@ -61,22 +61,18 @@ final class CertificatesRepository {
     }
 
     static Batch forgetMember(String name) {
-        return Batch.builder()
-                .run(
-                        "DELETE FROM certificates WHERE name = ? AND type = ?",
-                        name,
-                        CertificateType.SERVER.number())
-                .build();
+        return Batch.run(
+                "DELETE FROM certificates WHERE name = ? AND type = ?",
+                name,
+                CertificateType.SERVER.number());
     }
 
     static Batch renameMember(String name, String newName) {
-        return Batch.builder()
-                .run(
-                        "UPDATE certificates SET name = ? WHERE name = ? AND type = ?",
-                        newName,
-                        name,
-                        CertificateType.SERVER.number())
-                .build();
+        return Batch.run(
+                "UPDATE certificates SET name = ? WHERE name = ? AND type = ?",
+                newName,
+                name,
+                CertificateType.SERVER.number());
     }
 
     static Batch add(Reader reader, Certificate certificate) {
@@ -118,9 +114,7 @@ final class CertificatesRepository {
     }
 
     static Batch delete(String fingerprint) {
-        return Batch.builder()
-                .one("DELETE FROM certificates WHERE fingerprint = ?", fingerprint)
-                .build();
+        return Batch.one("DELETE FROM certificates WHERE fingerprint = ?", fingerprint);
     }
 
     private static Batch limit(Reader reader, String fingerprint, List<String> projects) {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// The behaviour in which storage pools and networks differ. Failed checks throw
 /// [dev.pileus.api.ApiException].
@@ -80,11 +79,10 @@ public interface DefinitionKind {
             return scope.project().isEmpty() ? "TRUE" : "project_id = ?";
         }
 
-        /// Returns the arguments of an SQL statement that contains [#condition]: `before`, then the
-        /// project id if the scope is a project, then `after`.
-        static @Nullable Object[] arguments(
-                List<? extends @Nullable Object> before, Scope scope, Object... after) {
-            var all = new ArrayList<@Nullable Object>(before);
+        /// Returns the arguments of an SQL statement that contains [#condition]: the project id if
+        /// the scope is a project, then `after`.
+        static Object[] arguments(Scope scope, Object... after) {
+            var all = new ArrayList<Object>();
             scope.project().ifPresent(all::add);
             all.addAll(List.of(after));
             return all.toArray();

@@ -28,17 +28,14 @@ final class DefinitionQueries {
 
     /// Returns the storage pools or networks of a project or of the whole server, sorted by name.
     List<Definition> all(Reader reader, Scope scope) {
-        return load(
-                reader,
-                DefinitionTables.condition(scope),
-                DefinitionTables.arguments(List.of(), scope));
+        return load(reader, DefinitionTables.condition(scope), DefinitionTables.arguments(scope));
     }
 
     Optional<Definition> find(Reader reader, Scope scope, String name) {
         return load(
                         reader,
                         DefinitionTables.condition(scope) + " AND name = ?",
-                        DefinitionTables.arguments(List.of(), scope, name))
+                        DefinitionTables.arguments(scope, name))
                 .stream()
                 .findFirst();
     }

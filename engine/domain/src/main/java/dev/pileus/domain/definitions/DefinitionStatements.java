@@ -2,11 +2,12 @@ package dev.pileus.domain.definitions;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Statement;
+import dev.pileus.domain.Revision;
 import dev.pileus.domain.definitions.Definition.DefinitionPart;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
-import java.util.List;
+import dev.pileus.domain.tables.RowSelector;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,115 +47,39 @@ final class DefinitionStatements {
             long member,
             DefinitionStage stage,
             Map<String, String> config) {
-        var batch = Batch.builder();
-        batch.add(
-                byName(
-                        tables.nodes()
-                                + " ("
-                                + tables.reference()
-                                + ", node_id, state) SELECT id, ?, ? FROM ",
-                        scope,
-                        name,
-                        member,
-                        stage.number()));
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        batch.add(
-                                byName(
-                                        tables.configs()
-                                                + " ("
-                                                + tables.reference()
-                                                + ", node_id, key, value) SELECT id, ?, ?, ? FROM ",
-                                        scope,
-                                        name,
-                                        member,
-                                        key,
-                                        value)));
-        return batch.build();
+        var row = row(scope, name);
+        var columns = tables.reference() + ", node_id, state";
+        return row.insertChild(tables.nodes(), columns, member, stage.number())
+                .and(insertKeys(row, member, config));
     }
 
     /// Inserts the global keys of a pool or network that is inserted in the same batch.
     Batch insertConfig(Scope scope, String name, Map<String, String> config) {
-        var batch = Batch.builder();
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        batch.add(
-                                byName(
-                                        tables.configs()
-                                                + " ("
-                                                + tables.reference()
-                                                + ", key, value) SELECT id, ?, ? FROM ",
-                                        scope,
-                                        name,
-                                        key,
-                                        value)));
-        return batch.build();
+        return insertKeys(row(scope, name), null, config);
     }
 
     /// Updates state and description; conflicts if the definition has changed since it was read.
-    Statement change(Definition definition, DefinitionStage stage, String description) {
-        return Statement.of(
-                        "UPDATE "
-                                + tables.table()
-                                + " SET state = ?, description = ?, revision = revision + 1"
-                                + " WHERE id = ? AND revision = ?",
-                        stage.number(),
-                        description,
-                        definition.id(),
-                        definition.revision())
-                .expecting(1);
+    Batch change(Definition definition, DefinitionStage stage, String description) {
+        return revision(definition)
+                .update("state = ?, description = ?", stage.number(), description);
     }
 
-    Statement rename(Definition definition, String name) {
-        return Statement.of(
-                        "UPDATE "
-                                + tables.table()
-                                + " SET name = ?, revision = revision + 1"
-                                + " WHERE id = ? AND revision = ?",
-                        name,
-                        definition.id(),
-                        definition.revision())
-                .expecting(1);
+    Batch rename(Definition definition, String name) {
+        return revision(definition).update("name = ?", name);
     }
 
-    Statement delete(Definition definition) {
-        return Statement.of(
-                        "DELETE FROM " + tables.table() + " WHERE id = ? AND revision = ?",
-                        definition.id(),
-                        definition.revision())
-                .expecting(1);
+    Batch delete(Definition definition) {
+        return revision(definition).delete();
     }
 
     /// Replaces the global keys.
     Batch replaceConfig(Definition definition, Map<String, String> config) {
-        return replace(
-                definition,
-                Statement.of(
-                        "DELETE FROM "
-                                + tables.configs()
-                                + " WHERE "
-                                + tables.reference()
-                                + " = ? AND node_id IS NULL",
-                        definition.id()),
-                null,
-                config);
+        return replace(definition, null, config);
     }
 
     /// Replaces the keys of one member.
     Batch replaceConfig(Definition definition, DefinitionPart part, Map<String, String> config) {
-        var member = part.location().id();
-        return replace(
-                definition,
-                Statement.of(
-                        "DELETE FROM "
-                                + tables.configs()
-                                + " WHERE "
-                                + tables.reference()
-                                + " = ? AND node_id = ?",
-                        definition.id(),
-                        member),
-                member,
-                config);
+        return replace(definition, part.location().id(), config);
     }
 
     /// Sets a pool's or network's state on one member; conflicts if that state has changed since it
@@ -173,36 +98,34 @@ final class DefinitionStatements {
                 .expecting(1);
     }
 
-    private Statement byName(String what, Scope scope, String name, Object... firstArguments) {
-        return Statement.of(
-                        "INSERT INTO "
-                                + what
-                                + tables.table()
-                                + " WHERE "
-                                + DefinitionTables.condition(scope)
-                                + " AND name = ?",
-                        DefinitionTables.arguments(List.of(firstArguments), scope, name))
-                .expecting(1);
+    private Batch replace(
+            Definition definition, @Nullable Long member, Map<String, String> config) {
+
+        var removal =
+                "DELETE FROM %s WHERE %s = ? AND node_id IS ?"
+                        .formatted(tables.configs(), tables.reference());
+        return Batch.run(removal, definition.id(), member)
+                .and(insertKeys(RowSelector.id(definition.id()), member, config));
     }
 
-    private Batch replace(
-            Definition definition,
-            Statement removal,
-            @Nullable Long member,
-            Map<String, String> config) {
-        var batch = Batch.builder().add(removal);
+    /// Inserts the keys of one member, or the global keys if `member` is null.
+    private Batch insertKeys(RowSelector row, @Nullable Long member, Map<String, String> config) {
+        var batch = Batch.builder();
+        var columns = tables.reference() + ", node_id, key, value";
         new TreeMap<>(config)
                 .forEach((key, value) ->
-                        batch.one(
-                                "INSERT INTO "
-                                        + tables.configs()
-                                        + " ("
-                                        + tables.reference()
-                                        + ", node_id, key, value) VALUES (?, ?, ?, ?)",
-                                definition.id(),
-                                member,
-                                key,
-                                value));
+                        batch.add(row.insertChild(tables.configs(), columns, member, key, value)));
         return batch.build();
+    }
+
+    private RowSelector row(Scope scope, String name) {
+        return RowSelector.of(
+                "SELECT id FROM %s WHERE %s AND name = ?"
+                        .formatted(tables.table(), DefinitionTables.condition(scope)),
+                DefinitionTables.arguments(scope, name));
+    }
+
+    private Revision revision(Definition definition) {
+        return new Revision(tables.table(), definition.id(), definition.revision());
     }
 }

@@ -215,7 +215,7 @@ public final class DefinitionsService {
             if (!kind.usedBy(reader, scope, definition).isEmpty()) {
                 throw kind.words().inUse();
             }
-            return Batch.of(statements.rename(definition, newName));
+            return statements.rename(definition, newName);
         });
     }
 

@@ -55,9 +55,7 @@ final class TwoPhaseCreation {
         }
         database.change(reader -> {
             var definition = known(reader, scope, wanted.name());
-            return Batch.of(
-                    statements.change(
-                            definition, DefinitionStage.CREATED, definition.description()));
+            return statements.change(definition, DefinitionStage.CREATED, definition.description());
         });
     }
 
@@ -119,9 +117,7 @@ final class TwoPhaseCreation {
             if (!definition.config().entrySet().containsAll(repeated.entrySet())) {
                 throw kind.words().partiallyCreated();
             }
-            return Batch.of(
-                    statements.change(
-                            definition, DefinitionStage.ERRORED, definition.description()));
+            return statements.change(definition, DefinitionStage.ERRORED, definition.description());
         }
         return Batch.builder()
                 .add(statements.change(definition, DefinitionStage.ERRORED, wanted.description()))
@@ -133,7 +129,7 @@ final class TwoPhaseCreation {
         database.change(reader ->
                 queries.find(reader, scope, name)
                         .filter(definition -> definition.stage() == DefinitionStage.PENDING)
-                        .map(definition -> Batch.of(statements.delete(definition)))
+                        .map(definition -> statements.delete(definition))
                         .orElseGet(Batch::empty));
     }
 

@@ -36,8 +36,7 @@ final class TwoPhaseDeletion {
             hostWork.requireAlive(made);
             database.change(reader -> {
                 var present = unused(reader, scope, name);
-                return Batch.of(
-                        statements.change(present, DefinitionStage.ERRORED, present.description()));
+                return statements.change(present, DefinitionStage.ERRORED, present.description());
             });
             try {
                 hostWork.deleteEverywhere(scope, definition, made);
@@ -46,7 +45,7 @@ final class TwoPhaseDeletion {
                 throw e;
             }
         }
-        database.change(reader -> Batch.of(statements.delete(unused(reader, scope, name))));
+        database.change(reader -> statements.delete(unused(reader, scope, name)));
     }
 
     /// Restores the state CREATED after a failed deletion if no member has deleted the pool or
@@ -59,9 +58,7 @@ final class TwoPhaseDeletion {
                     present.parts().stream()
                             .allMatch(part -> part.stage() == DefinitionStage.CREATED);
             return whole
-                    ? Batch.of(
-                            statements.change(
-                                    present, DefinitionStage.CREATED, present.description()))
+                    ? statements.change(present, DefinitionStage.CREATED, present.description())
                     : Batch.empty();
         });
     }

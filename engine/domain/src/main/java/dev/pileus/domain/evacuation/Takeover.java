@@ -110,27 +110,23 @@ record Takeover(
     }
 
     private Batch advance(long member, Stage next, String why) {
-        return Batch.builder()
-                .one(
-                        "UPDATE instances_takeovers SET target_id = ?, stage = ?, error = ? WHERE instance_id = ? AND source_id = ? AND target_id = ? AND stage = ?",
-                        member,
-                        next.name(),
-                        why,
-                        instance,
-                        source,
-                        target,
-                        stage.name())
-                .build();
+        return Batch.one(
+                "UPDATE instances_takeovers SET target_id = ?, stage = ?, error = ? WHERE instance_id = ? AND source_id = ? AND target_id = ? AND stage = ?",
+                member,
+                next.name(),
+                why,
+                instance,
+                source,
+                target,
+                stage.name());
     }
 
     Batch delete() {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM instances_takeovers WHERE instance_id = ? AND source_id = ? AND target_id = ? AND stage = ?",
-                        instance,
-                        source,
-                        target,
-                        stage.name())
-                .build();
+        return Batch.one(
+                "DELETE FROM instances_takeovers WHERE instance_id = ? AND source_id = ? AND target_id = ? AND stage = ?",
+                instance,
+                source,
+                target,
+                stage.name());
     }
 }

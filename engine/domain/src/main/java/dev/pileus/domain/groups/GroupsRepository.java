@@ -2,16 +2,19 @@ package dev.pileus.domain.groups;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.RowSelector;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// The SQL queries and updates of cluster groups. Members that are still joining are left out of
 /// every member list.
 final class GroupsRepository {
+    private static final ConfigTable CONFIG =
+            new ConfigTable("cluster_groups_config", "cluster_group_id");
     private static final String MEMBERSHIP =
             """
             SELECT n.name AS member, g.name AS "group"
@@ -30,7 +33,7 @@ final class GroupsRepository {
                 .forEach(row ->
                         members.computeIfAbsent(row.text("group"), name -> new ArrayList<>())
                                 .add(row.text("member")));
-        var configs = configs(reader);
+        var configs = CONFIG.all(reader);
         return reader.select("SELECT id, name, description FROM cluster_groups ORDER BY name")
                 .list(row ->
                         new Group(
@@ -59,12 +62,13 @@ final class GroupsRepository {
     }
 
     static Batch insert(Group group) {
+        var row = RowSelector.of("SELECT id FROM cluster_groups WHERE name = ?", group.name());
         return Batch.builder()
                 .run(
                         "INSERT INTO cluster_groups (name, description) VALUES (?, ?)",
                         group.name(),
                         group.description())
-                .add(config(group))
+                .add(CONFIG.insert(row, group.config()))
                 .build();
     }
 
@@ -76,85 +80,48 @@ final class GroupsRepository {
                         group.description(),
                         group.id(),
                         group.name())
-                .run("DELETE FROM cluster_groups_config WHERE cluster_group_id = ?", group.id())
-                .add(config(group))
+                .add(CONFIG.replace(group.id(), group.config()))
                 .build();
     }
 
     static Batch rename(Group group, String name) {
-        return Batch.builder()
-                .one(
-                        "UPDATE cluster_groups SET name = ? WHERE id = ? AND name = ?",
-                        name,
-                        group.id(),
-                        group.name())
-                .build();
+        return Batch.one(
+                "UPDATE cluster_groups SET name = ? WHERE id = ? AND name = ?",
+                name,
+                group.id(),
+                group.name());
     }
 
     static Batch delete(Group group) {
-        return Batch.builder()
-                .one(
-                        """
-                        DELETE FROM cluster_groups WHERE id = ? AND name = ?
-                        AND NOT EXISTS (SELECT 1 FROM nodes_cluster_groups WHERE group_id = cluster_groups.id)\
-                        """,
-                        group.id(),
-                        group.name())
-                .build();
+        return Batch.one(
+                """
+                DELETE FROM cluster_groups WHERE id = ? AND name = ?
+                AND NOT EXISTS (SELECT 1 FROM nodes_cluster_groups WHERE group_id = cluster_groups.id)\
+                """,
+                group.id(),
+                group.name());
     }
 
     static Batch enter(String group, long member) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO nodes_cluster_groups (node_id, group_id)
-                        SELECT ?, id FROM cluster_groups WHERE name = ?\
-                        """,
-                        member,
-                        group)
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO nodes_cluster_groups (node_id, group_id)
+                SELECT ?, id FROM cluster_groups WHERE name = ?\
+                """,
+                member,
+                group);
     }
 
     /// Removes a member from a group; conflicts unless the member is in another group as well.
     static Batch leave(String group, long member) {
-        return Batch.builder()
-                .one(
-                        """
-                        DELETE FROM nodes_cluster_groups
-                        WHERE node_id = ? AND group_id = (SELECT id FROM cluster_groups WHERE name = ?)
-                        AND (SELECT count(*) FROM nodes_cluster_groups WHERE node_id = ?) > 1\
-                        """,
-                        member,
-                        group,
-                        member)
-                .build();
-    }
-
-    private static Batch config(Group group) {
-        var batch = Batch.builder();
-        new TreeMap<>(group.config())
-                .forEach((key, value) ->
-                        batch.run(
-                                """
-                                INSERT INTO cluster_groups_config (cluster_group_id, key, value)
-                                SELECT id, ?, ? FROM cluster_groups WHERE name = ?\
-                                """,
-                                key,
-                                value,
-                                group.name()));
-        return batch.build();
-    }
-
-    private static Map<Long, Map<String, String>> configs(Reader reader) {
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader
-                .select(
-                        "SELECT cluster_group_id, key, value FROM cluster_groups_config ORDER BY key")
-                .stream()
-                .forEach(row ->
-                        configs.computeIfAbsent(
-                                        row.number("cluster_group_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return configs;
+        return Batch.one(
+                """
+                DELETE FROM nodes_cluster_groups
+                WHERE node_id = ? AND group_id = (SELECT id FROM cluster_groups WHERE name = ?)
+                AND (SELECT count(*) FROM nodes_cluster_groups WHERE node_id = ?) > 1\
+                """,
+                member,
+                group,
+                member);
     }
 }

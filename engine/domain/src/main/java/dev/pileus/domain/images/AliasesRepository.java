@@ -4,6 +4,7 @@ import dev.pileus.api.Image;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.Revision;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,55 +46,32 @@ final class AliasesRepository {
 
     /// Inserts an alias. Finds its image by fingerprint, so the same batch may insert the image.
     static Batch insert(String project, String fingerprint, String name, String description) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO images_aliases (project_id, name, image_id, description)
-                        SELECT i.project_id, ?, i.id, ?
-                        FROM images i JOIN projects o ON o.id = i.project_id
-                        WHERE o.name = ? AND i.fingerprint = ?\
-                        """,
-                        name,
-                        description,
-                        project,
-                        fingerprint)
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO images_aliases (project_id, name, image_id, description)
+                SELECT i.project_id, ?, i.id, ?
+                FROM images i JOIN projects o ON o.id = i.project_id
+                WHERE o.name = ? AND i.fingerprint = ?\
+                """,
+                name,
+                description,
+                project,
+                fingerprint);
     }
 
     static Batch update(Stored alias, StoredImage target, String description) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE images_aliases
-                        SET image_id = ?, description = ?, revision = revision + 1
-                        WHERE id = ? AND revision = ?\
-                        """,
-                        target.id(),
-                        description,
-                        alias.id(),
-                        alias.revision())
-                .build();
+        return revision(alias).update("image_id = ?, description = ?", target.id(), description);
     }
 
     static Batch rename(Stored alias, String name) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE images_aliases SET name = ?, revision = revision + 1
-                        WHERE id = ? AND revision = ?\
-                        """,
-                        name,
-                        alias.id(),
-                        alias.revision())
-                .build();
+        return revision(alias).update("name = ?", name);
     }
 
     static Batch delete(Stored alias) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM images_aliases WHERE id = ? AND revision = ?",
-                        alias.id(),
-                        alias.revision())
-                .build();
+        return revision(alias).delete();
+    }
+
+    private static Revision revision(Stored alias) {
+        return new Revision("images_aliases", alias.id(), alias.revision());
     }
 }

@@ -113,20 +113,18 @@ final class ImageOrigins {
     ///
     /// @param project the row ID of the image's project
     static Batch follow(long project, String fingerprint, Origin source) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO images_source (image_id, server, protocol, certificate, project, alias)
-                        SELECT id, ?, ?, ?, ?, ? FROM images WHERE project_id = ? AND fingerprint = ?\
-                        """,
-                        source.server(),
-                        source.protocol(),
-                        source.certificate(),
-                        source.project(),
-                        source.alias(),
-                        project,
-                        fingerprint)
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO images_source (image_id, server, protocol, certificate, project, alias)
+                SELECT id, ?, ?, ?, ?, ? FROM images WHERE project_id = ? AND fingerprint = ?\
+                """,
+                source.server(),
+                source.protocol(),
+                source.certificate(),
+                source.project(),
+                source.alias(),
+                project,
+                fingerprint);
     }
 
     /// Gives an image the update source of the image that it replaces.
@@ -146,12 +144,10 @@ final class ImageOrigins {
 
     /// Records that an image's update source offers nothing newer.
     static Batch checked(StoredImage image, Instant at) {
-        return Batch.builder()
-                .run(
-                        "UPDATE images_source SET check_date = ? WHERE image_id = ?",
-                        at.toString(),
-                        image.id())
-                .build();
+        return Batch.run(
+                "UPDATE images_source SET check_date = ? WHERE image_id = ?",
+                at.toString(),
+                image.id());
     }
 
     /// Returns the images that have an update source.

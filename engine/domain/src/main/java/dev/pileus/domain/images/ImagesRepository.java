@@ -6,6 +6,9 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
 import dev.pileus.database.Rows;
+import dev.pileus.domain.Revision;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.RowSelector;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes images in the database.
 final class ImagesRepository {
+    private static final ConfigTable PROPERTIES = new ConfigTable("images_properties", "image_id");
     private static final String IMAGES =
             """
             SELECT i.id, i.fingerprint, i.filename, i.size, i.public, i.architecture,
@@ -44,17 +47,13 @@ final class ImagesRepository {
     /// The properties, aliases and profiles of all images, and the members that store their files,
     /// loaded with one query each.
     private static final class ImageDetails {
-        private final Map<Long, Map<String, String>> properties = new HashMap<>();
+        private final Map<Long, Map<String, String>> properties;
         private final Map<Long, List<Image.Alias>> aliases = new HashMap<>();
         private final Map<Long, List<String>> profiles = new HashMap<>();
         private final Map<Long, Set<Long>> members = new HashMap<>();
 
         ImageDetails(Reader reader) {
-            reader.select("SELECT image_id, key, value FROM images_properties")
-                    .forEach(row ->
-                            properties
-                                    .computeIfAbsent(id(row), id -> new TreeMap<>())
-                                    .put(row.text("key"), row.text("value")));
+            properties = PROPERTIES.all(reader);
             reader.select("SELECT image_id, name, description FROM images_aliases ORDER BY name")
                     .forEach(row ->
                             aliases.computeIfAbsent(id(row), id -> new ArrayList<>())
@@ -137,17 +136,9 @@ final class ImagesRepository {
                                 image.uploadedAt().toString(),
                                 image.cached(),
                                 image.autoUpdate());
-        image.properties()
-                .forEach((key, value) ->
-                        batch.one(
-                                """
-                                INSERT INTO images_properties (image_id, key, value)
-                                SELECT id, ?, ? FROM images WHERE project_id = ? AND fingerprint = ?\
-                                """,
-                                key,
-                                value,
-                                project,
-                                image.fingerprint()));
+        var select = "SELECT id FROM images WHERE project_id = ? AND fingerprint = ?";
+        var row = RowSelector.of(select, project, image.fingerprint());
+        batch.add(PROPERTIES.insert(row, image.properties()));
         image.profiles()
                 .forEach(name ->
                         batch.one(
@@ -167,28 +158,18 @@ final class ImagesRepository {
     ///
     /// @param profiles the row ID of the project in which those profile names are looked up
     static Batch update(StoredImage image, ImageUpdate wanted, long profiles) {
-        var batch =
-                Batch.builder()
-                        .one(
-                                """
-                                UPDATE images SET public = ?, auto_update = ?, expiry_date = ?,
-                                    revision = revision + 1
-                                WHERE id = ? AND revision = ?\
-                                """,
+        var fields =
+                revision(image)
+                        .update(
+                                "public = ?, auto_update = ?, expiry_date = ?",
                                 wanted.isPublic(),
                                 wanted.autoUpdate(),
-                                text(wanted.expiresAt()),
-                                image.id(),
-                                image.revision())
-                        .run("DELETE FROM images_properties WHERE image_id = ?", image.id())
+                                text(wanted.expiresAt()));
+        var batch =
+                Batch.builder()
+                        .add(fields)
+                        .add(PROPERTIES.replace(image.id(), wanted.properties()))
                         .run("DELETE FROM images_profiles WHERE image_id = ?", image.id());
-        wanted.properties()
-                .forEach((key, value) ->
-                        batch.one(
-                                "INSERT INTO images_properties (image_id, key, value) VALUES (?, ?, ?)",
-                                image.id(),
-                                key,
-                                value));
         wanted.profiles()
                 .forEach(name ->
                         batch.one(
@@ -210,90 +191,77 @@ final class ImagesRepository {
                         ? StoredImage.idleSince(before.image())
                         : before.image().lastUsedAt();
         var own = image.image().lastUsedAt();
-        return Batch.builder()
-                .one(
-                        "UPDATE images SET cached = ?, last_use_date = ? WHERE id = ?",
-                        before.image().cached(),
-                        text(own.isAfter(used) ? own : used),
-                        image.id())
-                .build();
+        return Batch.one(
+                "UPDATE images SET cached = ?, last_use_date = ? WHERE id = ?",
+                before.image().cached(),
+                text(own.isAfter(used) ? own : used),
+                image.id());
     }
 
     static Batch used(String fingerprint, Instant at) {
-        return Batch.builder()
-                .run(
-                        "UPDATE images SET last_use_date = ? WHERE fingerprint = ?",
-                        at.toString(),
-                        fingerprint)
-                .build();
+        return Batch.run(
+                "UPDATE images SET last_use_date = ? WHERE fingerprint = ?",
+                at.toString(),
+                fingerprint);
     }
 
     static Batch delete(StoredImage image) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM images WHERE id = ? AND revision = ?",
-                        image.id(),
-                        image.revision())
-                .build();
+        return revision(image).delete();
     }
 
     /// Deletes an image. The batch fails if the image was changed or used after it was read.
     static Batch deleteUnused(StoredImage image) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM images WHERE id = ? AND revision = ? AND last_use_date IS ?",
-                        image.id(),
-                        image.revision(),
-                        text(image.image().lastUsedAt()))
-                .build();
+        return Batch.one(
+                "DELETE FROM images WHERE id = ? AND revision = ? AND last_use_date IS ?",
+                image.id(),
+                image.revision(),
+                text(image.image().lastUsedAt()));
     }
 
     /// Frees an image's fingerprint for its replacement, while [#inheritHolders] can still read its
     /// holders. The same batch must delete the image, and fails if the image has an alias.
     static Batch setAside(StoredImage image) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE images SET fingerprint = ? WHERE id = ?
-                        AND id NOT IN (SELECT image_id FROM images_aliases)\
-                        """,
-                        SET_ASIDE + image.fingerprint(),
-                        image.id())
-                .build();
+        return Batch.one(
+                """
+                UPDATE images SET fingerprint = ? WHERE id = ?
+                AND id NOT IN (SELECT image_id FROM images_aliases)\
+                """,
+                SET_ASIDE + image.fingerprint(),
+                image.id());
     }
 
     /// Gives a new image the holders of the other images with its fingerprint, which share its
     /// files: those of other projects, and one that is set aside.
     static Batch inheritHolders(long project, String fingerprint) {
-        return Batch.builder()
-                .run(
-                        """
-                        INSERT OR IGNORE INTO images_nodes (image_id, node_id)
-                        SELECT i.id, n.node_id FROM images i
-                        JOIN images other ON other.fingerprint IN (i.fingerprint, ?)
-                        JOIN images_nodes n ON n.image_id = other.id
-                        WHERE i.project_id = ? AND i.fingerprint = ? ORDER BY n.node_id\
-                        """,
-                        SET_ASIDE + fingerprint,
-                        project,
-                        fingerprint)
-                .build();
+        return Batch.run(
+                """
+                INSERT OR IGNORE INTO images_nodes (image_id, node_id)
+                SELECT i.id, n.node_id FROM images i
+                JOIN images other ON other.fingerprint IN (i.fingerprint, ?)
+                JOIN images_nodes n ON n.image_id = other.id
+                WHERE i.project_id = ? AND i.fingerprint = ? ORDER BY n.node_id\
+                """,
+                SET_ASIDE + fingerprint,
+                project,
+                fingerprint);
     }
 
     /// Records that a member holds the files, for the images with this fingerprint in all projects.
     static Batch arrived(String fingerprint, long member) {
-        return Batch.builder()
-                .run(
-                        """
-                        INSERT OR IGNORE INTO images_nodes (image_id, node_id)
-                        SELECT id, ? FROM images WHERE fingerprint = ?\
-                        """,
-                        member,
-                        fingerprint)
-                .build();
+        return Batch.run(
+                """
+                INSERT OR IGNORE INTO images_nodes (image_id, node_id)
+                SELECT id, ? FROM images WHERE fingerprint = ?\
+                """,
+                member,
+                fingerprint);
     }
 
     private static @Nullable String text(Instant moment) {
         return moment.equals(Image.NEVER) ? null : moment.toString();
+    }
+
+    private static Revision revision(StoredImage image) {
+        return new Revision("images", image.id(), image.revision());
     }
 }

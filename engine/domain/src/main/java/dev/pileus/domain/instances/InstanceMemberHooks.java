@@ -28,23 +28,19 @@ public final class InstanceMemberHooks implements MemberHooks {
     /// are.
     @Override
     public Batch depart(Reader reader, Member member) {
-        return Batch.builder()
-                .run(
-                        "DELETE FROM instances_config WHERE key = ? AND value = ?",
-                        Instance.EVACUATE_ORIGIN,
-                        member.name())
-                .build();
+        return Batch.run(
+                "DELETE FROM instances_config WHERE key = ? AND value = ?",
+                Instance.EVACUATE_ORIGIN,
+                member.name());
     }
 
     /// Updates the origin of evacuated instances, which is stored as a member name.
     @Override
     public Batch renamed(Reader reader, Member member, String newName) {
-        return Batch.builder()
-                .run(
-                        "UPDATE instances_config SET value = ? WHERE key = ? AND value = ?",
-                        newName,
-                        Instance.EVACUATE_ORIGIN,
-                        member.name())
-                .build();
+        return Batch.run(
+                "UPDATE instances_config SET value = ? WHERE key = ? AND value = ?",
+                newName,
+                Instance.EVACUATE_ORIGIN,
+                member.name());
     }
 }

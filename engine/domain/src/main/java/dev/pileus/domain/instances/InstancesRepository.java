@@ -7,18 +7,21 @@ import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.profiles.Profiles;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.DeviceTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads instances from the database, with their configuration, devices and profiles.
 public final class InstancesRepository {
+    static final ConfigTable CONFIG = new ConfigTable("instances_config", "instance_id");
+    static final DeviceTable DEVICES = new DeviceTable("instances_devices", "instance");
     private static final String ROWS =
             """
             SELECT i.*, o.name AS project, n.name AS location
@@ -81,8 +84,8 @@ public final class InstancesRepository {
         if (rows.isEmpty()) {
             return List.of();
         }
-        var configs = configs(reader, chosen, arguments);
-        var devices = devices(reader, chosen, arguments);
+        var configs = CONFIG.of(reader, chosen, arguments);
+        var devices = DEVICES.of(reader, chosen, arguments);
         var profiles = profiles(reader, chosen, arguments);
         var contents =
                 Profiles.contents(
@@ -142,38 +145,6 @@ public final class InstancesRepository {
                 Instant.parse(row.text("last_use_date")),
                 row.flag("whole"),
                 row.number("revision"));
-    }
-
-    private static Map<Long, Map<String, String>> configs(
-            Reader reader, String chosen, @Nullable Object... arguments) {
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select(
-                        "SELECT instance_id, key, value FROM instances_config WHERE instance_id IN "
-                                + chosen,
-                        arguments)
-                .forEach(row ->
-                        configs.computeIfAbsent(row.number("instance_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return configs;
-    }
-
-    private static Map<Long, Map<String, Map<String, String>>> devices(
-            Reader reader, String chosen, @Nullable Object... arguments) {
-        var devices = new HashMap<Long, Map<String, Map<String, String>>>();
-        reader.select(
-                        """
-                        SELECT d.instance_id, d.name, c.key, c.value
-                        FROM instances_devices d
-                        JOIN instances_devices_config c ON c.instance_device_id = d.id
-                        WHERE d.instance_id IN \
-                        """
-                                + chosen,
-                        arguments)
-                .forEach(row ->
-                        devices.computeIfAbsent(row.number("instance_id"), id -> new TreeMap<>())
-                                .computeIfAbsent(row.text("name"), name -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return devices;
     }
 
     private static Map<Long, List<Used>> profiles(

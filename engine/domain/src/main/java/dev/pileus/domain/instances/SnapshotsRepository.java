@@ -6,18 +6,23 @@ import dev.pileus.api.Json;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
 import dev.pileus.domain.members.Architecture;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.DeviceTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /// Reads snapshots, oldest first.
 public final class SnapshotsRepository {
+    static final ConfigTable CONFIG =
+            new ConfigTable("instances_snapshots_config", "instance_snapshot_id");
+    static final DeviceTable DEVICES =
+            new DeviceTable("instances_snapshots_devices", "instance_snapshot");
     private static final TypeReference<List<String>> NAMES = new TypeReference<>() {};
 
     private SnapshotsRepository() {}
@@ -74,8 +79,8 @@ public final class SnapshotsRepository {
             return List.of();
         }
         var chosen = "(SELECT id FROM instances_snapshots WHERE " + where + ")";
-        var configs = configs(reader, chosen, arguments);
-        var devices = devices(reader, chosen, arguments);
+        var configs = CONFIG.of(reader, chosen, arguments);
+        var devices = DEVICES.of(reader, chosen, arguments);
         return rows.list(row ->
                 snapshot(
                         row,
@@ -102,41 +107,5 @@ public final class SnapshotsRepository {
                 Instant.parse(row.text("creation_date")),
                 expiry.isEmpty() ? InstanceSnapshot.NEVER : Instant.parse(expiry),
                 row.number("revision"));
-    }
-
-    private static Map<Long, Map<String, String>> configs(
-            Reader reader, String chosen, @Nullable Object... arguments) {
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select(
-                        "SELECT instance_snapshot_id, key, value FROM instances_snapshots_config"
-                                + " WHERE instance_snapshot_id IN "
-                                + chosen,
-                        arguments)
-                .forEach(row ->
-                        configs.computeIfAbsent(
-                                        row.number("instance_snapshot_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return configs;
-    }
-
-    private static Map<Long, Map<String, Map<String, String>>> devices(
-            Reader reader, String chosen, @Nullable Object... arguments) {
-        var devices = new HashMap<Long, Map<String, Map<String, String>>>();
-        reader.select(
-                        """
-                        SELECT d.instance_snapshot_id, d.name, c.key, c.value
-                        FROM instances_snapshots_devices d
-                        JOIN instances_snapshots_devices_config c
-                            ON c.instance_snapshot_device_id = d.id
-                        WHERE d.instance_snapshot_id IN \
-                        """
-                                + chosen,
-                        arguments)
-                .forEach(row ->
-                        devices.computeIfAbsent(
-                                        row.number("instance_snapshot_id"), id -> new TreeMap<>())
-                                .computeIfAbsent(row.text("name"), name -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return devices;
     }
 }

@@ -53,12 +53,10 @@ public final class MembersReader {
 
     /// Returns a guard that makes its batch fail unless the member is still in the CREATED phase.
     public static Batch stillAtWork(long id) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET name = name WHERE id = ? AND state = ?",
-                        id,
-                        MemberPhase.CREATED.number())
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET name = name WHERE id = ? AND state = ?",
+                id,
+                MemberPhase.CREATED.number());
     }
 
     /// Returns a guard that makes its batch fail if the member is being removed, for writes that

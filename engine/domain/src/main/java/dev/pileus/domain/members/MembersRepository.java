@@ -6,6 +6,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
 import dev.pileus.database.Statement;
 import dev.pileus.domain.groups.GroupMembership;
+import dev.pileus.domain.tables.ConfigTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,8 @@ import java.util.TreeMap;
 
 /// Reads and writes the cluster members in the table `nodes` and its related tables.
 final class MembersRepository {
+    private static final ConfigTable CONFIG = new ConfigTable("nodes_config", "node_id");
+
     /// The member roles that administrators can assign, by their number in `nodes_roles`.
     static final Map<Long, String> ROLES =
             Map.of(1L, MemberRole.EVENT_HUB, 2L, MemberRole.OVN_CHASSIS);
@@ -33,7 +36,7 @@ final class MembersRepository {
     /// Returns all members ordered by id, including those still joining.
     static List<Member> all(Reader reader) {
         var roles = roles(reader);
-        var configs = configs(reader);
+        var configs = CONFIG.all(reader);
         var groups = GroupMembership.byMember(reader);
         return reader.select(MEMBERS).list(row -> member(row, roles, configs, groups));
     }
@@ -116,73 +119,55 @@ final class MembersRepository {
     }
 
     static Batch configure(long member, Map<String, String> config) {
-        var batch = Batch.builder().run("DELETE FROM nodes_config WHERE node_id = ?", member);
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        batch.run(
-                                "INSERT INTO nodes_config (node_id, key, value) VALUES (?, ?, ?)",
-                                member,
-                                key,
-                                value));
-        return batch.build();
+        return CONFIG.replace(member, config);
     }
 
     static Batch rename(Member member, String name) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET name = ? WHERE id = ? AND name = ?",
-                        name,
-                        member.id(),
-                        member.name())
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET name = ? WHERE id = ? AND name = ?",
+                name,
+                member.id(),
+                member.name());
     }
 
     static Batch phase(Member member, MemberPhase next) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET state = ? WHERE id = ? AND state = ?",
-                        next.number(),
-                        member.id(),
-                        member.phase().number())
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET state = ? WHERE id = ? AND state = ?",
+                next.number(),
+                member.id(),
+                member.phase().number());
     }
 
     /// Marks a member as being removed: sets it to EVACUATED and saves its previous state.
     static Batch closeForRemoval(Member member) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE nodes SET state = ?, state_before_removal = state
-                        WHERE id = ? AND state = ? AND state_before_removal IS NULL\
-                        """,
-                        MemberPhase.EVACUATED.number(),
-                        member.id(),
-                        member.phase().number())
-                .build();
+        return Batch.one(
+                """
+                UPDATE nodes SET state = ?, state_before_removal = state
+                WHERE id = ? AND state = ? AND state_before_removal IS NULL\
+                """,
+                MemberPhase.EVACUATED.number(),
+                member.id(),
+                member.phase().number());
     }
 
     /// Clears a member's removal mark and restores its previous state, unless the leave request may
     /// have been sent: the member may then have left, regardless of its response.
     static Batch reopen(long member) {
-        return Batch.builder()
-                .run(
-                        """
-                        UPDATE nodes SET state = state_before_removal, state_before_removal = NULL
-                        WHERE id = ? AND state_before_removal IS NOT NULL AND told_to_leave = 0\
-                        """,
-                        member)
-                .build();
+        return Batch.run(
+                """
+                UPDATE nodes SET state = state_before_removal, state_before_removal = NULL
+                WHERE id = ? AND state_before_removal IS NOT NULL AND told_to_leave = 0\
+                """,
+                member);
     }
 
     static Batch toldToLeave(long member) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE nodes SET told_to_leave = 1
-                        WHERE id = ? AND state_before_removal IS NOT NULL\
-                        """,
-                        member)
-                .build();
+        return Batch.one(
+                """
+                UPDATE nodes SET told_to_leave = 1
+                WHERE id = ? AND state_before_removal IS NOT NULL\
+                """,
+                member);
     }
 
     /// Returns the ids of the members being removed, each with its `told_to_leave` flag.
@@ -206,37 +191,31 @@ final class MembersRepository {
 
     /// Returns a guard that makes its batch fail if the member is being removed.
     static Batch notBeingRemoved(long member) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE nodes SET name = name
-                        WHERE id = ? AND state_before_removal IS NULL\
-                        """,
-                        member)
-                .build();
+        return Batch.one(
+                """
+                UPDATE nodes SET name = name
+                WHERE id = ? AND state_before_removal IS NULL\
+                """,
+                member);
     }
 
     static Batch announce(Member member, MemberVersion version, Architecture architecture) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET schema = ?, api_extensions = ?, arch = ? WHERE id = ?",
-                        version.schema(),
-                        version.apiExtensions(),
-                        architecture.number(),
-                        member.id())
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET schema = ?, api_extensions = ?, arch = ? WHERE id = ?",
+                version.schema(),
+                version.apiExtensions(),
+                architecture.number(),
+                member.id());
     }
 
     /// Gives the only member of a standalone server its cluster name and address.
     static Batch bootstrap(long member, String name, String address) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET name = ?, address = ? WHERE id = ? AND name = ?",
-                        name,
-                        address,
-                        member,
-                        Member.STANDALONE)
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET name = ?, address = ? WHERE id = ? AND name = ?",
+                name,
+                address,
+                member,
+                Member.STANDALONE);
     }
 
     /// Returns the next member id, which no member has ever had.
@@ -273,26 +252,20 @@ final class MembersRepository {
     }
 
     static Batch move(Member member, String address) {
-        return Batch.builder()
-                .one(
-                        "UPDATE nodes SET address = ? WHERE id = ? AND address = ?",
-                        address,
-                        member.id(),
-                        member.address())
-                .build();
+        return Batch.one(
+                "UPDATE nodes SET address = ? WHERE id = ? AND address = ?",
+                address,
+                member.id(),
+                member.address());
     }
 
     static Batch heard(long member, Instant at) {
-        return Batch.builder()
-                .run("UPDATE nodes SET heartbeat = ? WHERE id = ?", at.toString(), member)
-                .build();
+        return Batch.run("UPDATE nodes SET heartbeat = ? WHERE id = ?", at.toString(), member);
     }
 
     /// Deletes the member; dependent rows are deleted by cascade.
     static Batch delete(Member member) {
-        return Batch.builder()
-                .one("DELETE FROM nodes WHERE id = ? AND name = ?", member.id(), member.name())
-                .build();
+        return Batch.one("DELETE FROM nodes WHERE id = ? AND name = ?", member.id(), member.name());
     }
 
     private static Map<Long, List<String>> roles(Reader reader) {
@@ -306,14 +279,5 @@ final class MembersRepository {
                     }
                 });
         return roles;
-    }
-
-    private static Map<Long, Map<String, String>> configs(Reader reader) {
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select("SELECT node_id, key, value FROM nodes_config ORDER BY key").stream()
-                .forEach(row ->
-                        configs.computeIfAbsent(row.number("node_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return configs;
     }
 }

@@ -42,10 +42,7 @@ public final class StartCounter {
             }
             var next = Math.max(stored, local) + 1;
             AtomicFile.write(file, "format 1\nstarts " + next + "\n");
-            database.write(
-                    Batch.builder()
-                            .run("UPDATE nodes SET starts = ? WHERE id = ?", next, member)
-                            .build());
+            database.write(Batch.run("UPDATE nodes SET starts = ? WHERE id = ?", next, member));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot count this start in " + file, e);
         }

@@ -86,32 +86,26 @@ final class CopiesRepository {
     /// Deletes the row of a received copy when its migration is committed. The batch fails unless
     /// the copy is still marked as arriving.
     static Batch accept(InstanceCopy copy) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM instances_copies WHERE attempt = ? AND node_id = ? AND arriving = 1",
-                        copy.attempt(),
-                        copy.member())
-                .build();
+        return Batch.one(
+                "DELETE FROM instances_copies WHERE attempt = ? AND node_id = ? AND arriving = 1",
+                copy.attempt(),
+                copy.member());
     }
 
     /// Marks a copy as stale, so that its migration can never be committed.
     static Batch markStale(InstanceCopy copy) {
-        return Batch.builder()
-                .run(
-                        "UPDATE instances_copies SET arriving = 0 WHERE attempt = ? AND node_id = ?",
-                        copy.attempt(),
-                        copy.member())
-                .build();
+        return Batch.run(
+                "UPDATE instances_copies SET arriving = 0 WHERE attempt = ? AND node_id = ?",
+                copy.attempt(),
+                copy.member());
     }
 
     /// Deletes the row of a stale copy once its files are deleted.
     static Batch forget(InstanceCopy copy) {
-        return Batch.builder()
-                .run(
-                        "DELETE FROM instances_copies WHERE attempt = ? AND node_id = ? AND arriving = 0",
-                        copy.attempt(),
-                        copy.member())
-                .build();
+        return Batch.run(
+                "DELETE FROM instances_copies WHERE attempt = ? AND node_id = ? AND arriving = 0",
+                copy.attempt(),
+                copy.member());
     }
 
     /// The files of an instance on a member other than its location, before or after a migration.

@@ -6,6 +6,7 @@ import dev.pileus.api.NetworkForward.ForwardUpdate;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
+import dev.pileus.domain.Revision;
 import dev.pileus.domain.definitions.Definition;
 import java.util.List;
 
@@ -93,10 +94,7 @@ final class ForwardsRepository {
 
     private static Batch.Builder claim(Definition network) {
         return Batch.builder()
-                .one(
-                        "UPDATE networks SET revision = revision + 1 WHERE id = ? AND revision = ?",
-                        network.id(),
-                        network.revision());
+                .add(new Revision("networks", network.id(), network.revision()).next());
     }
 
     private static String settings(NetworkForward forward) {

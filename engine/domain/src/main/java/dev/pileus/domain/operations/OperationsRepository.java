@@ -37,65 +37,55 @@ final class OperationsRepository {
     private OperationsRepository() {}
 
     static Batch note(long member, String uuid, BackgroundTask task, Instant createdAt) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO operations (uuid, node_id, project_id, class, type, created_at, resources)
-                        VALUES (?, ?, (SELECT id FROM projects WHERE name = ?), ?, ?, ?, ?)\
-                        """,
-                        uuid,
-                        member,
-                        task.project().isEmpty() ? null : task.project(),
-                        task.kind().number(),
-                        task.description(),
-                        createdAt.toString(),
-                        Json.mapper().writeValueAsString(task.resources()))
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO operations (uuid, node_id, project_id, class, type, created_at, resources)
+                VALUES (?, ?, (SELECT id FROM projects WHERE name = ?), ?, ?, ?, ?)\
+                """,
+                uuid,
+                member,
+                task.project().isEmpty() ? null : task.project(),
+                task.kind().number(),
+                task.description(),
+                createdAt.toString(),
+                Json.mapper().writeValueAsString(task.resources()));
     }
 
     static Batch note(long member, Token token) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO operations (uuid, node_id, class, type, created_at, resources, metadata)
-                        VALUES (?, ?, 3, ?, ?, ?, ?)\
-                        """,
-                        token.id(),
-                        member,
-                        token.description(),
-                        token.createdAt().toString(),
-                        Json.mapper().writeValueAsString(token.resources()),
-                        Json.mapper().writeValueAsString(token.metadata()))
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO operations (uuid, node_id, class, type, created_at, resources, metadata)
+                VALUES (?, ?, 3, ?, ?, ?, ?)\
+                """,
+                token.id(),
+                member,
+                token.description(),
+                token.createdAt().toString(),
+                Json.mapper().writeValueAsString(token.resources()),
+                Json.mapper().writeValueAsString(token.metadata()));
     }
 
     /// Deletes an operation's row, if it exists.
     static Batch forget(String uuid) {
-        return Batch.builder().run("DELETE FROM operations WHERE uuid = ?", uuid).build();
+        return Batch.run("DELETE FROM operations WHERE uuid = ?", uuid);
     }
 
     /// Deletes a token. The batch fails if a concurrent write has deleted it first.
     static Batch use(String uuid) {
-        return Batch.builder()
-                .one("DELETE FROM operations WHERE uuid = ? AND class = 3", uuid)
-                .build();
+        return Batch.one("DELETE FROM operations WHERE uuid = ? AND class = 3", uuid);
     }
 
     /// Replaces a token's metadata. The batch fails if the token has been deleted.
     static Batch update(Token token) {
-        return Batch.builder()
-                .one(
-                        "UPDATE operations SET metadata = ? WHERE uuid = ? AND class = 3",
-                        Json.mapper().writeValueAsString(token.metadata()),
-                        token.id())
-                .build();
+        return Batch.one(
+                "UPDATE operations SET metadata = ? WHERE uuid = ? AND class = 3",
+                Json.mapper().writeValueAsString(token.metadata()),
+                token.id());
     }
 
     /// Deletes a member's operations except tokens, to clear those of its previous daemon.
     static Batch forgetTasks(long member) {
-        return Batch.builder()
-                .run("DELETE FROM operations WHERE node_id = ? AND class <> 3", member)
-                .build();
+        return Batch.run("DELETE FROM operations WHERE node_id = ? AND class <> 3", member);
     }
 
     static List<Token> tokens(Reader reader) {

@@ -3,8 +3,11 @@ package dev.pileus.domain.profiles;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.Revision;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.DeviceTable;
+import dev.pileus.domain.tables.RowSelector;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +16,8 @@ import java.util.stream.Collectors;
 
 /// Reads and writes profiles, with their configuration and devices, in the database.
 final class ProfilesRepository {
-    private static final String BY_NAME =
-            " SELECT p.id, ?, ? FROM profiles p JOIN projects o ON o.id = p.project_id"
-                    + " WHERE o.name = ? AND p.name = ?";
-    private static final String DEVICE_BY_NAME =
-            " SELECT d.id, ?, ? FROM profiles_devices d JOIN profiles p ON p.id = d.profile_id"
-                    + " JOIN projects o ON o.id = p.project_id"
-                    + " WHERE o.name = ? AND p.name = ? AND d.name = ?";
+    private static final ConfigTable CONFIG = new ConfigTable("profiles_config", "profile_id");
+    private static final DeviceTable DEVICES = new DeviceTable("profiles_devices", "profile");
 
     private ProfilesRepository() {}
 
@@ -44,14 +42,8 @@ final class ProfilesRepository {
                                 + where
                                 + " ORDER BY name");
         var chosen = "(SELECT id FROM profiles WHERE " + where + ")";
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select(
-                        "SELECT profile_id, key, value FROM profiles_config WHERE profile_id IN "
-                                + chosen)
-                .forEach(row ->
-                        configs.computeIfAbsent(row.number("profile_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        var devices = devices(reader, chosen);
+        var configs = CONFIG.of(reader, chosen);
+        var devices = DEVICES.of(reader, chosen);
         return profiles.list(row ->
                 new StoredProfile(
                         row.number("id"),
@@ -84,24 +76,6 @@ final class ProfilesRepository {
                 .findFirst();
     }
 
-    private static Map<Long, Map<String, Map<String, String>>> devices(
-            Reader reader, String chosen) {
-        var devices = new HashMap<Long, Map<String, Map<String, String>>>();
-        reader.select(
-                        """
-                        SELECT d.profile_id, d.name, c.key, c.value
-                        FROM profiles_devices d
-                        JOIN profiles_devices_config c ON c.profile_device_id = d.id
-                        WHERE d.profile_id IN \
-                        """
-                                + chosen)
-                .forEach(row ->
-                        devices.computeIfAbsent(row.number("profile_id"), id -> new TreeMap<>())
-                                .computeIfAbsent(row.text("name"), name -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return devices;
-    }
-
     static Batch insert(String project, String name, ProfileUpdate content) {
         return Batch.builder()
                 .one(
@@ -118,11 +92,7 @@ final class ProfilesRepository {
 
     static Batch update(String project, StoredProfile profile, ProfileUpdate content) {
         return Batch.builder()
-                .one(
-                        "UPDATE profiles SET description = ?, revision = revision + 1 WHERE id = ? AND revision = ?",
-                        content.description(),
-                        profile.id(),
-                        profile.revision())
+                .add(revision(profile).update("description = ?", content.description()))
                 .run("DELETE FROM profiles_config WHERE profile_id = ?", profile.id())
                 .run("DELETE FROM profiles_devices WHERE profile_id = ?", profile.id())
                 .add(content(project, profile.name(), content))
@@ -130,63 +100,22 @@ final class ProfilesRepository {
     }
 
     static Batch rename(StoredProfile profile, String name) {
-        return Batch.builder()
-                .one(
-                        "UPDATE profiles SET name = ?, revision = revision + 1 WHERE id = ? AND revision = ?",
-                        name,
-                        profile.id(),
-                        profile.revision())
-                .build();
+        return revision(profile).update("name = ?", name);
     }
 
     static Batch delete(StoredProfile profile) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM profiles WHERE id = ? AND revision = ?",
-                        profile.id(),
-                        profile.revision())
-                .build();
+        return revision(profile).delete();
     }
 
     private static Batch content(String project, String name, ProfileUpdate content) {
-        var batch = Batch.builder();
-        new TreeMap<>(content.config())
-                .forEach((key, value) ->
-                        batch.one(
-                                "INSERT INTO profiles_config (profile_id, key, value)" + BY_NAME,
-                                key,
-                                value,
-                                project,
-                                name));
-        new TreeMap<>(content.devices())
-                .forEach((device, keys) -> batch.add(device(project, name, device, keys)));
-        return batch.build();
+        var row =
+                RowSelector.of("SELECT id FROM projects WHERE name = ?", project)
+                        .child("profiles", "project_id", name);
+        return CONFIG.insert(row, content.config()).and(DEVICES.insert(row, content.devices()));
     }
 
-    private static Batch device(
-            String project, String name, String device, Map<String, String> keys) {
-        var batch =
-                Batch.builder()
-                        .one(
-                                """
-                                INSERT INTO profiles_devices (profile_id, name)
-                                SELECT p.id, ? FROM profiles p JOIN projects o ON o.id = p.project_id
-                                WHERE o.name = ? AND p.name = ?\
-                                """,
-                                device,
-                                project,
-                                name);
-        new TreeMap<>(keys)
-                .forEach((key, value) ->
-                        batch.one(
-                                "INSERT INTO profiles_devices_config (profile_device_id, key, value)"
-                                        + DEVICE_BY_NAME,
-                                key,
-                                value,
-                                project,
-                                name,
-                                device));
-        return batch.build();
+    private static Revision revision(StoredProfile profile) {
+        return new Revision("profiles", profile.id(), profile.revision());
     }
 
     /// A profile as it is in the database.

@@ -3,14 +3,17 @@ package dev.pileus.domain.projects;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
-import java.util.HashMap;
+import dev.pileus.domain.Revision;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.RowSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// Reads and writes projects and their configuration in the database.
 final class ProjectsRepository {
+    private static final ConfigTable CONFIG = new ConfigTable("projects_config", "project_id");
+
     private ProjectsRepository() {}
 
     /// Returns all projects, sorted by name.
@@ -19,11 +22,7 @@ final class ProjectsRepository {
         // revision outdated and a write based on it conflicts.
         var projects =
                 reader.select("SELECT id, name, description, revision FROM projects ORDER BY name");
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select("SELECT project_id, key, value FROM projects_config")
-                .forEach(row ->
-                        configs.computeIfAbsent(row.number("project_id"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
+        var configs = CONFIG.all(reader);
         return projects.list(row -> project(row, configs.getOrDefault(row.number("id"), Map.of())));
     }
 
@@ -39,30 +38,22 @@ final class ProjectsRepository {
     }
 
     static Batch insert(String name, String description, Map<String, String> config) {
+        var row = RowSelector.of("SELECT id FROM projects WHERE name = ?", name);
         return Batch.builder()
                 .run("INSERT INTO projects (name, description) VALUES (?, ?)", name, description)
-                .add(config(name, config))
+                .add(CONFIG.insert(row, config))
                 .build();
     }
 
     static Batch update(StoredProject project, String description, Map<String, String> config) {
-        return Batch.builder()
-                .one(
-                        "UPDATE projects SET description = ?, revision = revision + 1 WHERE id = ? AND revision = ?",
-                        description,
-                        project.id(),
-                        project.revision())
-                .run("DELETE FROM projects_config WHERE project_id = ?", project.id())
-                .add(config(project.name(), config))
-                .build();
+        return revision(project)
+                .update("description = ?", description)
+                .and(CONFIG.replace(project.id(), config));
     }
 
     static Batch replace(StoredProject project, String key, String value) {
         return Batch.builder()
-                .one(
-                        "UPDATE projects SET revision = revision + 1 WHERE id = ? AND revision = ?",
-                        project.id(),
-                        project.revision())
+                .add(revision(project).next())
                 .one(
                         "UPDATE projects_config SET value = ? WHERE project_id = ? AND key = ?",
                         value,
@@ -72,65 +63,32 @@ final class ProjectsRepository {
     }
 
     static Batch rename(StoredProject project, String name) {
-        return Batch.builder()
-                .add(stillEmpty(project))
-                .one(
-                        "UPDATE projects SET name = ?, revision = revision + 1 WHERE id = ? AND revision = ?",
-                        name,
-                        project.id(),
-                        project.revision())
-                .build();
+        return stillEmpty(project).and(revision(project).update("name = ?", name));
     }
 
     /// Returns a batch that conflicts if an instance, image, network, volume or non-default profile
     /// has been added to the project meanwhile. All but the volumes would otherwise be deleted with
     /// the project.
     static Batch stillEmpty(StoredProject project) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE projects SET name = name WHERE id = ?
-                            AND NOT EXISTS (SELECT 1 FROM instances WHERE project_id = projects.id)
-                            AND NOT EXISTS (SELECT 1 FROM images WHERE project_id = projects.id)
-                            AND NOT EXISTS (SELECT 1 FROM networks WHERE project_id = projects.id)
-                            AND NOT EXISTS (SELECT 1 FROM storage_volumes WHERE project_id = projects.id)
-                            AND NOT EXISTS (SELECT 1 FROM profiles
-                                WHERE project_id = projects.id AND name <> 'default')\
-                        """,
-                        project.id())
-                .build();
+        return Batch.one(
+                """
+                UPDATE projects SET name = name WHERE id = ?
+                    AND NOT EXISTS (SELECT 1 FROM instances WHERE project_id = projects.id)
+                    AND NOT EXISTS (SELECT 1 FROM images WHERE project_id = projects.id)
+                    AND NOT EXISTS (SELECT 1 FROM networks WHERE project_id = projects.id)
+                    AND NOT EXISTS (SELECT 1 FROM storage_volumes WHERE project_id = projects.id)
+                    AND NOT EXISTS (SELECT 1 FROM profiles
+                        WHERE project_id = projects.id AND name <> 'default')\
+                """,
+                project.id());
     }
 
     static Batch delete(StoredProject project) {
-        return Batch.builder()
-                .add(stillEmpty(project))
-                .one(
-                        "DELETE FROM projects WHERE id = ? AND revision = ?",
-                        project.id(),
-                        project.revision())
-                .build();
-    }
-
-    private static Batch config(String name, Map<String, String> config) {
-        var batch = Batch.builder();
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        batch.one(
-                                """
-                                INSERT INTO projects_config (project_id, key, value)
-                                SELECT id, ?, ? FROM projects WHERE name = ?\
-                                """,
-                                key,
-                                value,
-                                name));
-        return batch.build();
+        return stillEmpty(project).and(revision(project).delete());
     }
 
     private static Map<String, String> config(Reader reader, long id) {
-        var config = new TreeMap<String, String>();
-        reader.select("SELECT key, value FROM projects_config WHERE project_id = ?", id)
-                .forEach(row -> config.put(row.text("key"), row.text("value")));
-        return config;
+        return CONFIG.of(reader, "(?)", id).getOrDefault(id, Map.of());
     }
 
     private static StoredProject project(Row row, Map<String, String> config) {
@@ -140,5 +98,9 @@ final class ProjectsRepository {
                 row.text("description"),
                 config,
                 row.number("revision"));
+    }
+
+    private static Revision revision(StoredProject project) {
+        return new Revision("projects", project.id(), project.revision());
     }
 }

@@ -63,13 +63,11 @@ public record StaleMount(
     /// Returns the batch that deletes the rows of removed members, unless they are still to be
     /// fenced.
     public static Batch deleteObsolete() {
-        return Batch.builder()
-                .run(
-                        """
-                        DELETE FROM stale_mounts WHERE node_id NOT IN (SELECT id FROM nodes)
-                        AND (fenced = 1 OR kind <> 'CUSTOM' OR owner_id NOT IN (SELECT id FROM storage_volumes))\
-                        """)
-                .build();
+        return Batch.run(
+                """
+                DELETE FROM stale_mounts WHERE node_id NOT IN (SELECT id FROM nodes)
+                AND (fenced = 1 OR kind <> 'CUSTOM' OR owner_id NOT IN (SELECT id FROM storage_volumes))\
+                """);
     }
 
     public boolean isOf(VolumeName.Kind kind, long row) {
@@ -78,20 +76,18 @@ public record StaleMount(
 
     /// Returns the batch that stores this mount under a new ID.
     public Batch store(boolean proved) {
-        return Batch.builder()
-                .run(
-                        "INSERT OR REPLACE INTO stale_mounts (node_id, kind, owner_id, pool, name, fenced) VALUES (?, ?, ?, ?, ?, ?)",
-                        member,
-                        volume.kind().name(),
-                        owner,
-                        pool,
-                        volume.name(),
-                        proved)
-                .build();
+        return Batch.run(
+                "INSERT OR REPLACE INTO stale_mounts (node_id, kind, owner_id, pool, name, fenced) VALUES (?, ?, ?, ?, ?, ?)",
+                member,
+                volume.kind().name(),
+                owner,
+                pool,
+                volume.name(),
+                proved);
     }
 
     public Batch delete() {
-        return Batch.builder().run("DELETE FROM stale_mounts WHERE id = ?", id).build();
+        return Batch.run("DELETE FROM stale_mounts WHERE id = ?", id);
     }
 
     /// Revokes the member's access to the volume and to its owner's temporary volumes, and stores

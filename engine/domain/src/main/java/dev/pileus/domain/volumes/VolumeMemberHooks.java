@@ -42,15 +42,13 @@ public final class VolumeMemberHooks implements MemberHooks {
     /// Returns a guard that fails the member's removal if it has meanwhile taken over a shared
     /// volume, whose row would be deleted with the member's.
     private static Batch noSharedVolumes(Member member) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE nodes SET name = name WHERE id = ? AND NOT EXISTS (
-                            SELECT 1 FROM storage_volumes v JOIN storage_pools p ON p.id = v.storage_pool_id
-                            WHERE v.node_id = nodes.id AND %s)\
-                        """
-                                .formatted(SharedPools.CONDITION),
-                        member.id())
-                .build();
+        return Batch.one(
+                """
+                UPDATE nodes SET name = name WHERE id = ? AND NOT EXISTS (
+                    SELECT 1 FROM storage_volumes v JOIN storage_pools p ON p.id = v.storage_pool_id
+                    WHERE v.node_id = nodes.id AND %s)\
+                """
+                        .formatted(SharedPools.CONDITION),
+                member.id());
     }
 }

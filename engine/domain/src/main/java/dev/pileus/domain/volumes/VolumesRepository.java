@@ -3,18 +3,24 @@ package dev.pileus.domain.volumes;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
+import dev.pileus.domain.Revision;
 import dev.pileus.domain.storage.SharedPools;
+import dev.pileus.domain.tables.ConfigTable;
+import dev.pileus.domain.tables.RowSelector;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the SQL that reads and writes custom volumes and their snapshots.
 final class VolumesRepository {
+    private static final ConfigTable CONFIG =
+            new ConfigTable("storage_volumes_config", "storage_volume_id");
+    private static final ConfigTable SNAPSHOT_CONFIG =
+            new ConfigTable("storage_volumes_snapshots_config", "storage_volume_snapshot_id");
     private static final String VOLUMES =
             """
             SELECT v.id, p.name AS pool, o.name AS project, v.name, v.node_id, n.name AS location,
@@ -31,10 +37,10 @@ final class VolumesRepository {
     /// row.
     private static final String NEW =
             """
-            (SELECT v.id FROM storage_volumes v
+            SELECT v.id FROM storage_volumes v
              JOIN storage_pools p ON p.id = v.storage_pool_id
              JOIN projects o ON o.id = v.project_id
-             WHERE p.name = ? AND v.node_id = ? AND o.name = ? AND v.name = ?)\
+             WHERE p.name = ? AND v.node_id = ? AND o.name = ? AND v.name = ?\
             """;
 
     private VolumesRepository() {}
@@ -44,10 +50,7 @@ final class VolumesRepository {
         // Reads the volume rows first, so that their revisions reveal any change during the later
         // selects.
         var volumes = reader.select(VOLUMES);
-        var configs =
-                configs(
-                        reader,
-                        "SELECT storage_volume_id AS owner, key, value FROM storage_volumes_config");
+        var configs = CONFIG.all(reader);
         var snapshots = snapshots(reader);
         return volumes.list(row -> {
             var id = row.number("id");
@@ -76,13 +79,7 @@ final class VolumesRepository {
                                expiry_date, whole, revision
                         FROM storage_volumes_snapshots ORDER BY id\
                         """);
-        var configs =
-                configs(
-                        reader,
-                        """
-                        SELECT storage_volume_snapshot_id AS owner, key, value
-                        FROM storage_volumes_snapshots_config\
-                        """);
+        var configs = SNAPSHOT_CONFIG.all(reader);
         var snapshots = new HashMap<Long, List<StoredVolumeSnapshot>>();
         rows.forEach(row ->
                 snapshots
@@ -103,15 +100,6 @@ final class VolumesRepository {
                 row.number("revision"));
     }
 
-    private static Map<Long, Map<String, String>> configs(Reader reader, String sql) {
-        var configs = new HashMap<Long, Map<String, String>>();
-        reader.select(sql)
-                .forEach(row ->
-                        configs.computeIfAbsent(row.number("owner"), id -> new TreeMap<>())
-                                .put(row.text("key"), row.text("value")));
-        return configs;
-    }
-
     /// Inserts a volume and its snapshots, all marked as incomplete.
     static Batch insert(StoredVolume volume) {
         var batch =
@@ -129,58 +117,24 @@ final class VolumesRepository {
                                 volume.createdAt().toString(),
                                 volume.pool(),
                                 volume.project());
-        new TreeMap<>(volume.config())
-                .forEach((key, value) ->
-                        batch.one(
-                                "INSERT INTO storage_volumes_config (storage_volume_id, key, value) SELECT id, ?, ? FROM "
-                                        + NEW,
-                                key,
-                                value,
-                                volume.pool(),
-                                volume.member(),
-                                volume.project(),
-                                volume.name()));
+        batch.add(CONFIG.insert(row(volume), volume.config()));
         volume.snapshots().forEach(snapshot -> batch.add(insert(volume, snapshot)));
         batch.add(unique(volume));
         return batch.build();
     }
 
     static Batch insert(StoredVolume volume, StoredVolumeSnapshot snapshot) {
-        var batch =
-                Batch.builder()
-                        .one(
-                                """
-                                INSERT INTO storage_volumes_snapshots
-                                    (storage_volume_id, name, description, creation_date, expiry_date, whole)
-                                SELECT id, ?, ?, ?, ?, 0 FROM
-                                """
-                                        + NEW,
-                                snapshot.name(),
-                                snapshot.description(),
-                                snapshot.createdAt().toString(),
-                                text(snapshot.expiresAt()),
-                                volume.pool(),
-                                volume.member(),
-                                volume.project(),
-                                volume.name());
-        new TreeMap<>(snapshot.config())
-                .forEach((key, value) ->
-                        batch.one(
-                                """
-                                INSERT INTO storage_volumes_snapshots_config
-                                    (storage_volume_snapshot_id, key, value)
-                                SELECT s.id, ?, ? FROM storage_volumes_snapshots s
-                                WHERE s.name = ? AND s.storage_volume_id =
-                                """
-                                        + NEW,
-                                key,
-                                value,
-                                snapshot.name(),
-                                volume.pool(),
-                                volume.member(),
-                                volume.project(),
-                                volume.name()));
-        return batch.build();
+        var owner = row(volume);
+        var row = owner.child("storage_volumes_snapshots", "storage_volume_id", snapshot.name());
+        return owner.insertChild(
+                        "storage_volumes_snapshots",
+                        "storage_volume_id, name, description, creation_date, expiry_date, whole",
+                        snapshot.name(),
+                        snapshot.description(),
+                        snapshot.createdAt().toString(),
+                        text(snapshot.expiresAt()),
+                        false)
+                .and(SNAPSHOT_CONFIG.insert(row, snapshot.config()));
     }
 
     /// Marks a volume and all its snapshots as complete.
@@ -195,40 +149,22 @@ final class VolumesRepository {
 
     /// Marks a snapshot as complete or incomplete.
     static Batch whole(StoredVolumeSnapshot snapshot, boolean whole) {
-        return Batch.builder()
-                .one(
-                        "UPDATE storage_volumes_snapshots SET whole = ? WHERE id = ?",
-                        whole ? 1 : 0,
-                        snapshot.id())
-                .build();
+        return Batch.one(
+                "UPDATE storage_volumes_snapshots SET whole = ? WHERE id = ?",
+                whole ? 1 : 0,
+                snapshot.id());
     }
 
     static Batch update(StoredVolume volume, String description, Map<String, String> config) {
-        var batch =
-                touched(volume)
-                        .one(
-                                "UPDATE storage_volumes SET description = ? WHERE id = ?",
-                                description,
-                                volume.id())
-                        .run(
-                                "DELETE FROM storage_volumes_config WHERE storage_volume_id = ?",
-                                volume.id());
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        batch.one(
-                                """
-                                INSERT INTO storage_volumes_config (storage_volume_id, key, value)
-                                VALUES (?, ?, ?)\
-                                """,
-                                volume.id(),
-                                key,
-                                value));
-        return batch.build();
+        return revision(volume)
+                .update("description = ?", description)
+                .and(CONFIG.replace(volume.id(), config));
     }
 
     /// Changes the name, pool or project of a volume.
     static Batch move(StoredVolume volume, StoredVolume moved) {
-        return touched(volume)
+        return Batch.builder()
+                .add(revision(volume).next())
                 .one(
                         """
                         UPDATE storage_volumes SET name = ?,
@@ -247,86 +183,57 @@ final class VolumesRepository {
     /// Returns a guard that fails its batch if the volume's name is not unique in its pool and
     /// project, as when two members concurrently create volumes of the same name in a shared pool.
     private static Batch unique(StoredVolume volume) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE storage_volumes SET name = name WHERE id IN (
-                            SELECT v.id FROM storage_volumes v
-                            JOIN storage_pools p ON p.id = v.storage_pool_id
-                            JOIN projects o ON o.id = v.project_id
-                            WHERE p.name = ? AND o.name = ? AND v.name = ? AND (v.node_id = ? OR %s))\
-                        """
-                                .formatted(SharedPools.CONDITION),
-                        volume.pool(),
-                        volume.project(),
-                        volume.name(),
-                        volume.member())
-                .build();
+        return Batch.one(
+                """
+                UPDATE storage_volumes SET name = name WHERE id IN (
+                    SELECT v.id FROM storage_volumes v
+                    JOIN storage_pools p ON p.id = v.storage_pool_id
+                    JOIN projects o ON o.id = v.project_id
+                    WHERE p.name = ? AND o.name = ? AND v.name = ? AND (v.node_id = ? OR %s))\
+                """
+                        .formatted(SharedPools.CONDITION),
+                volume.pool(),
+                volume.project(),
+                volume.name(),
+                volume.member());
     }
 
     /// Makes another member the holder of a volume of a shared pool.
     static Batch handOver(StoredVolume volume, long member) {
-        return touched(volume)
-                .one("UPDATE storage_volumes SET node_id = ? WHERE id = ?", member, volume.id())
-                .build();
+        return revision(volume).update("node_id = ?", member);
     }
 
     static Batch delete(StoredVolume volume) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM storage_volumes WHERE id = ? AND revision = ?",
-                        volume.id(),
-                        volume.revision())
-                .build();
+        return revision(volume).delete();
     }
 
     static Batch update(
             StoredVolumeSnapshot snapshot, String description, @Nullable Instant expiresAt) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE storage_volumes_snapshots
-                        SET description = ?, expiry_date = ?, revision = revision + 1
-                        WHERE id = ? AND revision = ?\
-                        """,
-                        description,
-                        text(expiresAt),
-                        snapshot.id(),
-                        snapshot.revision())
-                .build();
+        return revision(snapshot)
+                .update("description = ?, expiry_date = ?", description, text(expiresAt));
     }
 
     static Batch rename(StoredVolumeSnapshot snapshot, String name) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE storage_volumes_snapshots SET name = ?, revision = revision + 1
-                        WHERE id = ? AND revision = ?\
-                        """,
-                        name,
-                        snapshot.id(),
-                        snapshot.revision())
-                .build();
+        return revision(snapshot).update("name = ?", name);
     }
 
     static Batch delete(StoredVolumeSnapshot snapshot) {
-        return Batch.builder()
-                .one(
-                        "DELETE FROM storage_volumes_snapshots WHERE id = ? AND revision = ?",
-                        snapshot.id(),
-                        snapshot.revision())
-                .build();
-    }
-
-    private static Batch.Builder touched(StoredVolume volume) {
-        return Batch.builder()
-                .one(
-                        "UPDATE storage_volumes SET revision = revision + 1 WHERE id = ? AND revision = ?",
-                        volume.id(),
-                        volume.revision());
+        return revision(snapshot).delete();
     }
 
     private static @Nullable String text(@Nullable Instant moment) {
         return moment == null ? null : moment.toString();
+    }
+
+    private static RowSelector row(StoredVolume volume) {
+        return RowSelector.of(NEW, volume.pool(), volume.member(), volume.project(), volume.name());
+    }
+
+    private static Revision revision(StoredVolume volume) {
+        return new Revision("storage_volumes", volume.id(), volume.revision());
+    }
+
+    private static Revision revision(StoredVolumeSnapshot snapshot) {
+        return new Revision("storage_volumes_snapshots", snapshot.id(), snapshot.revision());
     }
 }

@@ -58,52 +58,46 @@ final class WarningsRepository {
     }
 
     static Batch insert(String uuid, WarningSubject subject, String message, Instant now) {
-        return Batch.builder()
-                .one(
-                        """
-                        INSERT INTO warnings (uuid, node_id, entity_url, type, status, count,
-                            first_seen_date, last_seen_date, updated_date, last_message)
-                        VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?)\
-                        """,
-                        uuid,
-                        subject.member(),
-                        subject.entityUrl(),
-                        subject.type().title(),
-                        WarningStatus.NEW.number(),
-                        now.toString(),
-                        now.toString(),
-                        now.toString(),
-                        message)
-                .build();
+        return Batch.one(
+                """
+                INSERT INTO warnings (uuid, node_id, entity_url, type, status, count,
+                    first_seen_date, last_seen_date, updated_date, last_message)
+                VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?)\
+                """,
+                uuid,
+                subject.member(),
+                subject.entityUrl(),
+                subject.type().title(),
+                WarningStatus.NEW.number(),
+                now.toString(),
+                now.toString(),
+                now.toString(),
+                message);
     }
 
     static Batch seenAgain(Stored warning, WarningStatus status, String message, Instant now) {
-        return Batch.builder()
-                .one(
-                        """
-                        UPDATE warnings SET count = ?, status = ?, last_seen_date = ?, updated_date = ?, last_message = ?
-                        WHERE uuid = ? AND count = ? AND status = ?\
-                        """,
-                        warning.shown().count() + 1,
-                        status.number(),
-                        now.toString(),
-                        now.toString(),
-                        message,
-                        warning.shown().uuid(),
-                        warning.shown().count(),
-                        warning.status().number())
-                .build();
+        return Batch.one(
+                """
+                UPDATE warnings SET count = ?, status = ?, last_seen_date = ?, updated_date = ?, last_message = ?
+                WHERE uuid = ? AND count = ? AND status = ?\
+                """,
+                warning.shown().count() + 1,
+                status.number(),
+                now.toString(),
+                now.toString(),
+                message,
+                warning.shown().uuid(),
+                warning.shown().count(),
+                warning.status().number());
     }
 
     static Batch status(Stored warning, WarningStatus status, Instant now) {
-        return Batch.builder()
-                .one(
-                        "UPDATE warnings SET status = ?, updated_date = ? WHERE uuid = ? AND status = ?",
-                        status.number(),
-                        now.toString(),
-                        warning.shown().uuid(),
-                        warning.status().number())
-                .build();
+        return Batch.one(
+                "UPDATE warnings SET status = ?, updated_date = ? WHERE uuid = ? AND status = ?",
+                status.number(),
+                now.toString(),
+                warning.shown().uuid(),
+                warning.status().number());
     }
 
     static Batch delete(List<String> uuids) {

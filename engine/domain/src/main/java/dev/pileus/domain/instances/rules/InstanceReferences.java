@@ -95,15 +95,11 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
         for (var instance : Instances.in(reader, project.name())) {
             Restrictions.of(wanted).check(instance.expandedConfig(), instance.expandedDevices());
         }
-        return Batch.builder()
-                .one(
-                        "UPDATE projects SET revision = revision WHERE id = ? AND "
-                                + VERSION
-                                + " = ?",
-                        project.id(),
-                        project.id(),
-                        version)
-                .build();
+        return Batch.one(
+                "UPDATE projects SET revision = revision WHERE id = ? AND " + VERSION + " = ?",
+                project.id(),
+                project.id(),
+                version);
     }
 
     private static List<ProjectLimits.Share> shares(Reader reader, String project) {
@@ -156,13 +152,11 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
 
             @Override
             public Batch renamed(Reader reader, String group, String newName) {
-                return Batch.builder()
-                        .run(
-                                "UPDATE instances_config SET value = ? WHERE key = ? AND value = ?",
-                                newName,
-                                Instance.CLUSTER_GROUP,
-                                group)
-                        .build();
+                return Batch.run(
+                        "UPDATE instances_config SET value = ? WHERE key = ? AND value = ?",
+                        newName,
+                        Instance.CLUSTER_GROUP,
+                        group);
             }
         };
     }
