@@ -4,7 +4,6 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.members.RemoteMember;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -136,12 +135,7 @@ public record Definition(
     /// @param entity `storage-pool` or `network`
     /// @param project of a network; empty for what belongs to no project
     public record HostTask(Action action, String entity, String project, String name)
-            implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+            implements Message.Command {
         /// Whether to create or delete the pool or network on the member's host. Both actions are
         /// idempotent.
         public enum Action {

@@ -213,12 +213,7 @@ public final class TakeoverService {
     }
 
     /// Requests that a member carry out its takeover of an instance.
-    record Proceed(long instance) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Proceed(long instance) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofMinutes(10);

@@ -190,12 +190,7 @@ public final class ImageCopies {
     }
 
     /// Asks a member to fetch its own copy of an image.
-    record Fetch(String fingerprint) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Fetch(String fingerprint) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofHours(1);
@@ -203,12 +198,7 @@ public final class ImageCopies {
     }
 
     /// Asks a member to delete the files of a deleted image.
-    record Forget(String fingerprint) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Forget(String fingerprint) implements Message.Command {
         @Override
         public Duration timeout() {
             return GLANCE;

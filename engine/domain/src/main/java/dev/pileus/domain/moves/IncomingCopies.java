@@ -8,7 +8,6 @@ import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.transfer.VolumeDifferences;
@@ -86,12 +85,7 @@ public final class IncomingCopies {
     /// @param first whether no other part of this migration has been sent
     /// @param last whether no other part follows
     public record ReceiveFiles(String attempt, String snapshot, boolean first, boolean last)
-            implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+            implements Message.Command {}
 
     /// Gives the received volume its final name, if the instance is located on this member.
     public void settle(long instance) throws InterruptedException {
@@ -104,12 +98,7 @@ public final class IncomingCopies {
     }
 
     /// Notifies the target that the migration is committed, so that it moves the files into place.
-    public record Settled(long instance) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    public record Settled(long instance) implements Message.Command {}
 
     private InstanceCopy expected(String attempt) {
         return database.readLatest(reader -> CopiesRepository.find(reader, attempt, here.id()))

@@ -24,7 +24,6 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.Placement.PlacementNeeds;
 import dev.pileus.domain.placement.Placement.PlacementTarget;
@@ -312,12 +311,7 @@ public final class MoveService implements InstanceDelivery {
     }
 
     /// Requests that a member start one of its instances, unless it is already up.
-    public record InstanceStart(long instance) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    public record InstanceStart(long instance) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofDays(1);

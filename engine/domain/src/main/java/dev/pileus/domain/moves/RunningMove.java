@@ -191,12 +191,7 @@ public final class RunningMove {
     /// there.
     ///
     /// @param group the instance's `volatile.cluster.group` before the move
-    public record Undo(long instance, long origin, String group) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    public record Undo(long instance, long origin, String group) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofDays(1);

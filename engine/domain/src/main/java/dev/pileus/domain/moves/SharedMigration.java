@@ -16,7 +16,6 @@ import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.StaleMount;
@@ -138,12 +137,7 @@ public final class SharedMigration {
 
     /// Asks a member to release its [StaleMount]s, the leftover mounts of volumes on shared pools,
     /// without delay.
-    public record ReleaseStale() implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    public record ReleaseStale() implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofMinutes(5);

@@ -13,7 +13,6 @@ import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
@@ -136,12 +135,7 @@ public final class StaleCopies {
     }
 
     /// Requests that a member delete its stale copies.
-    public record Clear() implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    public record Clear() implements Message.Command {}
 
     /// Marks a copy as stale, so that its migration can never be committed.
     private void markStale(InstanceCopy copy) {

@@ -114,10 +114,5 @@ final class NetworkChanges {
     }
 
     /// Asks a member to run [NetworkDriver#checkHost].
-    record CheckHost(String type, LocalNetwork network) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    record CheckHost(String type, LocalNetwork network) implements Message.Command {}
 }

@@ -25,6 +25,14 @@ public interface Message<A> {
     /// they may only ever gain optional fields.
     interface Unversioned {}
 
+    /// A message whose response only reports success.
+    interface Command extends Message<Done> {
+        @Override
+        default Class<Done> answer() {
+            return Done.class;
+        }
+    }
+
     /// An empty response that reports success.
     record Done() {}
 

@@ -165,12 +165,7 @@ public final class ProjectPurge {
     }
 
     /// Asks a member to run one stage of a project purge on its local instances or volumes.
-    record Delete(String project, Stage stage) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Delete(String project, Stage stage) implements Message.Command {
         @Override
         public Duration timeout() {
             return stage == Stage.CHECK ? Duration.ofSeconds(30) : TIMEOUT;

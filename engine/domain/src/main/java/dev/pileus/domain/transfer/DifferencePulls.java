@@ -253,19 +253,9 @@ public final class DifferencePulls {
 
     /// The message that asks the source member for a volume's snapshots and files. Its stream is
     /// the index of the receiver's files.
-    record Pull(String id, long receiver, Origin origin) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    record Pull(String id, long receiver, Origin origin) implements Message.Command {}
 
     /// The message that carries the difference for one snapshot, or for the current files, in
     /// response to a [Pull].
-    record Part(String pull, int index) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    record Part(String pull, int index) implements Message.Command {}
 }

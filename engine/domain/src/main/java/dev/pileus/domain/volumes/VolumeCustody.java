@@ -310,12 +310,7 @@ public final class VolumeCustody {
     }
 
     /// Requests that a volume's holder unmount it and hand it to a member.
-    record HandOver(long volume, long member) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record HandOver(long volume, long member) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofMinutes(5);

@@ -8,7 +8,6 @@ import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.warnings.WarningType;
 import dev.pileus.domain.warnings.WarningsService;
@@ -145,12 +144,7 @@ public final class CertificateRollout {
 
     /// The message that asks a member to perform one phase of replacing the cluster certificate.
     record Step(Phase phase, String fingerprint, ClusterCertificateUpdate certificate)
-            implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+            implements Message.Command {
         @Override
         public String toString() {
             return "Step[" + phase + ", " + fingerprint + "]";

@@ -17,7 +17,6 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.server.peers.DatabaseOpener;
@@ -113,12 +112,7 @@ public final class ClusterMembership {
     }
 
     /// Requests that a member leave the cluster because it is being removed.
-    record Leave() implements Message<Done>, Message.Unversioned {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-    }
+    record Leave() implements Message.Command, Message.Unversioned {}
 
     private void bootstrap(String name, ListenAddress address, Progress progress) {
         requireStandalone();

@@ -7,7 +7,6 @@ import dev.pileus.domain.members.Heartbeats;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.members.RolesService;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.server.peers.ClusterPeers;
 import java.time.Duration;
@@ -136,12 +135,7 @@ public final class MemberTasks implements AutoCloseable {
     }
 
     /// Notifies the other members that a member has started and reached the database.
-    record Started(long member) implements Message<Done>, Message.Unversioned {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Started(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {
             return GLANCE;
@@ -150,12 +144,7 @@ public final class MemberTasks implements AutoCloseable {
 
     /// Tells the members that could become the next leader that a member is about to stop, so that
     /// they give it no database role.
-    record Departing(long member) implements Message<Done>, Message.Unversioned {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Departing(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {
             return GLANCE;
@@ -163,12 +152,7 @@ public final class MemberTasks implements AutoCloseable {
     }
 
     /// Notifies the leader that a member is about to stop.
-    record Stopping(long member) implements Message<Done>, Message.Unversioned {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    record Stopping(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {
             return Duration.ofSeconds(10);

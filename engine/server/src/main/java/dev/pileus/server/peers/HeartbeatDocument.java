@@ -5,7 +5,6 @@ import dev.pileus.database.raft.ReplicatedDatabase;
 import dev.pileus.domain.members.Heartbeats.Heartbeat;
 import dev.pileus.domain.members.roles.DatabaseRole;
 import dev.pileus.domain.peers.Message;
-import dev.pileus.domain.peers.Message.Done;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +24,10 @@ public record HeartbeatDocument(
         long leader,
         List<HolderDocument> database,
         Map<Long, Long> silent)
-        implements Message<Done>, Message.Unversioned {
+        implements Message.Command, Message.Unversioned {
     public HeartbeatDocument {
         database = List.copyOf(database);
         silent = Map.copyOf(silent);
-    }
-
-    @Override
-    public Class<Done> answer() {
-        return Done.class;
     }
 
     /// Returns how long the leader waits for a member's reply to a heartbeat; well below the

@@ -109,12 +109,7 @@ public final class CreationService {
     /// Asks the member that a new instance was placed on to build it.
     ///
     /// @param instance the instance's row ID
-    public record Build(long instance, NewInstance wanted) implements Message<Done> {
-        @Override
-        public Class<Done> answer() {
-            return Done.class;
-        }
-
+    public record Build(long instance, NewInstance wanted) implements Message.Command {
         @Override
         public Duration timeout() {
             return Duration.ofDays(1);
