@@ -54,7 +54,7 @@ class SharedTablesTest {
         var row = RowSelector.of("SELECT id FROM nodes WHERE name = ?", "m3");
 
         assertThat(database.write(CONFIG.insert(row, Map.of("a", "1"))))
-                .isNotInstanceOf(WriteOutcome.Applied.class);
+                .isInstanceOf(WriteOutcome.Overtaken.class);
     }
 
     @Test
@@ -64,7 +64,7 @@ class SharedTablesTest {
         database.change(_ -> revision.update("name = ?", "m3"));
 
         assertThat(database.write(revision.update("name = ?", "m4")))
-                .isNotInstanceOf(WriteOutcome.Applied.class);
-        assertThat(database.write(revision.delete())).isNotInstanceOf(WriteOutcome.Applied.class);
+                .isInstanceOf(WriteOutcome.Overtaken.class);
+        assertThat(database.write(revision.delete())).isInstanceOf(WriteOutcome.Overtaken.class);
     }
 }
