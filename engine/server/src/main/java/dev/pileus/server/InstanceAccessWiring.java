@@ -1,6 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.TokenSecrets;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
@@ -20,13 +21,11 @@ import dev.pileus.server.http.routes.InstanceForwarding;
 import dev.pileus.server.http.routes.LogRoutes;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// Creates the services for exec, console, file and log access to instances.
 final class InstanceAccessWiring {
-    private static final int SECRET_BYTES = 32;
 
     private final InstanceVolumes volumes;
     private final ExecService commands;
@@ -67,11 +66,7 @@ final class InstanceAccessWiring {
     }
 
     static Supplier<String> secrets(SecureRandom random) {
-        return () -> {
-            var bytes = new byte[SECRET_BYTES];
-            random.nextBytes(bytes);
-            return HexFormat.of().formatHex(bytes);
-        };
+        return () -> TokenSecrets.generate(random);
     }
 
     List<Routes> routes(InstanceForwarding homes) {

@@ -8,17 +8,15 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.TokenSecrets;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.operations.Token;
 import dev.pileus.domain.operations.TokenOperations;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,6 @@ import java.util.Map;
 /// Issues and redeems client trust tokens (contract 7.2). A token is single-use and may expire;
 /// there is at most one per client name. Safe for use by many threads.
 final class ClientTokens {
-    private static final int SECRET_BYTES = 32;
     private static final String REQUEST = "request";
     private static final String SECRET = "secret";
     private static final String EXPIRES_AT = "expiresAt";
@@ -76,17 +73,11 @@ final class ClientTokens {
         var metadata = new LinkedHashMap<String, Object>();
         metadata.put("addresses", addresses);
         metadata.put("fingerprint", network.fingerprint().hex());
-        metadata.put(SECRET, secret());
+        metadata.put(SECRET, TokenSecrets.generate(random));
         metadata.put(REQUEST, request);
         Expiry.after(time.instant(), settings.value("core.remote_token_expiry"))
                 .ifPresent(end -> metadata.put(EXPIRES_AT, end));
         return metadata;
-    }
-
-    private String secret() {
-        var bytes = new byte[SECRET_BYTES];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
     }
 
     private List<Token> sameName(Reader reader, String name) {
@@ -102,7 +93,7 @@ final class ClientTokens {
     Token find(TrustToken shown) {
         var token =
                 database.readLatest(this::open).stream()
-                        .filter(open -> same(open.text(SECRET), shown.secret()))
+                        .filter(open -> TokenSecrets.same(open.text(SECRET), shown.secret()))
                         .findFirst()
                         .orElseThrow(ClientTokens::unknown);
         var end = token.text(EXPIRES_AT);
@@ -141,12 +132,5 @@ final class ClientTokens {
         var open = new ArrayList<>(tokens.open(reader));
         open.removeIf(token -> !token.metadata().containsKey(REQUEST));
         return open;
-    }
-
-    /// Compares two token secrets in constant time, so that timing does not reveal how much of a
-    /// guess was right.
-    private static boolean same(String one, String other) {
-        return MessageDigest.isEqual(
-                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

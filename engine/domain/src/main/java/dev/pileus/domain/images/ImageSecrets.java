@@ -5,12 +5,10 @@ import dev.pileus.api.Operation;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.TokenSecrets;
 import dev.pileus.domain.operations.Token;
 import dev.pileus.domain.operations.TokenOperations;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +16,6 @@ import java.util.Optional;
 /// Issues secrets that let untrusted clients access a private image. A secret allows reading the
 /// image's information and downloading it once. Thread-safe.
 public final class ImageSecrets {
-    private static final int BYTES = 32;
     private static final String SECRET = "secret";
 
     private final Database database;
@@ -33,13 +30,11 @@ public final class ImageSecrets {
 
     /// Issues a secret and returns the token operation that has it in its metadata.
     public Operation issue(Image image) {
-        var bytes = new byte[BYTES];
-        random.nextBytes(bytes);
         var token =
                 tokens.draft(
                         "Image download token",
                         Map.of("images", List.of(ImagesService.url(image))),
-                        Map.of(SECRET, HexFormat.of().formatHex(bytes)));
+                        Map.of(SECRET, TokenSecrets.generate(random)));
         database.change(reader -> tokens.store(token));
         tokens.tellStarted(token);
         return token.running();
@@ -72,13 +67,7 @@ public final class ImageSecrets {
         var resources = Map.of("images", List.of(ImagesService.url(image)));
         return tokens.open(reader).stream()
                 .filter(token -> token.resources().equals(resources))
-                .filter(token -> same(token.text(SECRET), secret))
+                .filter(token -> TokenSecrets.same(token.text(SECRET), secret))
                 .findFirst();
-    }
-
-    /// Compares in constant time, to prevent timing attacks.
-    private static boolean same(String one, String other) {
-        return MessageDigest.isEqual(
-                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

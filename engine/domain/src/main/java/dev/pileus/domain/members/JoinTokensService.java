@@ -6,6 +6,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.TokenSecrets;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.members.JoinService.Newcomer;
@@ -13,12 +14,9 @@ import dev.pileus.domain.members.JoinService.NewcomerTrust;
 import dev.pileus.domain.members.roles.DatabaseRole;
 import dev.pileus.domain.operations.Token;
 import dev.pileus.domain.operations.TokenOperations;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +33,6 @@ import java.util.stream.Collectors;
 ///
 /// Safe for use by many threads.
 public final class JoinTokensService {
-    private static final int SECRET_BYTES = 32;
     private static final String NAME = "serverName";
     private static final String SECRET = "secret";
     private static final String EXPIRES_AT = "expiresAt";
@@ -108,7 +105,7 @@ public final class JoinTokensService {
     public Batch redeem(Reader reader, Newcomer newcomer, String secret) {
         var open =
                 open(reader).stream()
-                        .filter(token -> same(token.text(SECRET), secret))
+                        .filter(token -> TokenSecrets.same(token.text(SECRET), secret))
                         .filter(token -> isFor(reader, token, newcomer))
                         .findFirst()
                         .orElseThrow(() ->
@@ -184,7 +181,7 @@ public final class JoinTokensService {
                         NAME,
                         name,
                         SECRET,
-                        secret(),
+                        TokenSecrets.generate(random),
                         "fingerprint",
                         fingerprint,
                         "addresses",
@@ -214,12 +211,6 @@ public final class JoinTokensService {
         return addresses;
     }
 
-    private String secret() {
-        var bytes = new byte[SECRET_BYTES];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
-
     private List<Token> open(Reader reader) {
         return tokens.open(reader).stream()
                 .filter(token -> token.metadata().containsKey(NAME))
@@ -238,11 +229,5 @@ public final class JoinTokensService {
         if (MembersRepository.find(reader, name).isPresent()) {
             throw new ApiException(409, "The cluster already has a member with name: " + name);
         }
-    }
-
-    /// Compares in constant time, so that timing does not reveal how much of a guess was right.
-    private static boolean same(String one, String other) {
-        return MessageDigest.isEqual(
-                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,8 +1,7 @@
 package dev.pileus.domain.operations;
 
+import dev.pileus.domain.TokenSecrets;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -130,9 +129,7 @@ public final class OperationChannels implements AutoCloseable {
 
         /// Compares the secret in constant time, to prevent timing attacks.
         boolean opensWith(String offered) {
-            return MessageDigest.isEqual(
-                    secret.getBytes(StandardCharsets.UTF_8),
-                    offered.getBytes(StandardCharsets.UTF_8));
+            return TokenSecrets.same(secret, offered);
         }
 
         void talk(OperationChannel line) throws InterruptedException {
