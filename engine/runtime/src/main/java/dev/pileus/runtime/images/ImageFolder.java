@@ -1,6 +1,7 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageFiles.ImageFile;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
@@ -13,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -250,7 +249,7 @@ public final class ImageFolder implements ImageFiles {
         /// @param progress receives a message each time the percentage increases
         static Hashing of(List<Path> files, Consumer<String> progress) {
             try {
-                var digest = MessageDigest.getInstance("SHA-256");
+                var digest = Sha256.newDigest();
                 var total = 0L;
                 for (var file : files) {
                     total += Files.size(file);
@@ -277,8 +276,6 @@ public final class ImageFolder implements ImageFiles {
                 return new Hashing(HexFormat.of().formatHex(digest.digest()), total);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("Every Java platform has SHA-256", e);
             }
         }
     }

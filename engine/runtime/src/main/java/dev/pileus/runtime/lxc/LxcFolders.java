@@ -1,5 +1,6 @@
 package dev.pileus.runtime.lxc;
 
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,9 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,14 +49,8 @@ final class LxcFolders {
 
     /// Returns a cgroup name that is unique among the members on this host.
     String groupName() {
-        try {
-            var digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(stateDir.toString().getBytes(StandardCharsets.UTF_8));
-            return "pileus-" + HexFormat.of().formatHex(digest).substring(0, MARK);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        var digest = Sha256.hex(stateDir.toString().getBytes(StandardCharsets.UTF_8));
+        return "pileus-" + digest.substring(0, MARK);
     }
 
     /// Creates and returns a container's configuration directory.

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.runtime.HostPipe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,7 +72,7 @@ public final class TarStreams {
     /// @return false if the digest does not match, or if tar stopped reading and reports its own
     ///   error
     private static boolean pump(InputStream input, OutputStream output) throws IOException {
-        var digest = sha256();
+        var digest = Sha256.newDigest();
         var held = input.readNBytes(DIGEST);
         var buffer = new byte[BUFFER];
         for (var count = input.read(buffer); count >= 0; count = input.read(buffer)) {
@@ -134,18 +134,10 @@ public final class TarStreams {
         return new ApiException(500, "The copy is not complete: " + why);
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
-    }
-
     /// Yields tar's output followed by its digest; throws instead of the digest if tar fails.
     private static final class DigestedTarball extends InputStream {
         private final HostPipe tar;
-        private final MessageDigest digest = sha256();
+        private final MessageDigest digest = Sha256.newDigest();
         private @Nullable InputStream end;
 
         DigestedTarball(HostPipe tar) {

@@ -1,9 +1,7 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.pileus.base.internal.Sha256;
 
 /// Computes and checks ETags: the SHA-256 of the JSON of a document's editable fields. See section
 /// 1.3 of `engine/docs/contract.md`.
@@ -11,12 +9,7 @@ final class Etag {
     private Etag() {}
 
     static String of(Object writable) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(JsonCodec.bytes(writable));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
-        }
+        return Sha256.hex(JsonCodec.bytes(writable));
     }
 
     /// Throws a 412 error unless the ETag matches.

@@ -3,6 +3,7 @@ package dev.pileus.server.peers;
 import dev.pileus.api.Event;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberRole;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
@@ -15,13 +16,10 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.trust.ServerTrust;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -309,13 +307,7 @@ public final class EventMesh implements AutoCloseable {
         }
 
         private static String hash(Event event) {
-            try {
-                var digest = MessageDigest.getInstance("SHA-256");
-                return HexFormat.of()
-                        .formatHex(digest.digest(Json.mapper().writeValueAsBytes(event)));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("Every JDK has SHA-256", e);
-            }
+            return Sha256.hex(Json.mapper().writeValueAsBytes(event));
         }
     }
 }
