@@ -1,6 +1,7 @@
 package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -41,8 +42,7 @@ public final class Actions {
     public void offer(Button button, String id) {
         var console = new Entity.Console();
         var action = offeredFor(console).stream().filter(one -> one.id().equals(id)).findFirst();
-        button.setVisible(action.isPresent());
-        button.setManaged(action.isPresent());
+        Widgets.show(button, action.isPresent());
         button.setOnAction(_ -> action.ifPresent(one -> perform(one, console)));
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import javafx.geometry.HPos;
@@ -123,8 +124,7 @@ final class ActivityCell extends ListCell<ActivityLine> {
             shown = Optional.of(work);
             title.setText(messages.text(work.title()));
             detail.setText(messages.text(work.detail()));
-            progress.setVisible(!work.session());
-            progress.setManaged(!work.session());
+            Widgets.show(progress, !work.session());
             left.setManaged(!work.session());
             progress.setProgress(
                     work.session() ? 0 : work.share().orElse(ProgressBar.INDETERMINATE_PROGRESS));

@@ -4,6 +4,7 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Page;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Way;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CheckList;
 import dev.pileus.desktop.wizards.CheckList.Check;
 import dev.pileus.desktop.wizards.CheckList.Mark;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -127,10 +127,11 @@ final class CertificatePages {
         var box =
                 new VBox(
                         4,
-                        label(messages.text(title), "field-title"),
-                        label(certificate.getSubjectX500Principal().getName(), "strong"),
-                        label(names.size() > NAMES_SHOWN ? shown + " …" : shown, "quiet-text"),
-                        label(
+                        Widgets.wrapped(messages.text(title), "field-title"),
+                        Widgets.wrapped(certificate.getSubjectX500Principal().getName(), "strong"),
+                        Widgets.wrapped(
+                                names.size() > NAMES_SHOWN ? shown + " …" : shown, "quiet-text"),
+                        Widgets.wrapped(
                                 messages.text(
                                         Phrase.of(
                                                 "certificate.until",
@@ -139,7 +140,7 @@ final class CertificatePages {
                                                 workflow.daysLeft(certificate),
                                                 CertificateCheck.kind(certificate))),
                                 "quiet-text"),
-                        label(Fingerprint.of(certificate).shortForm() + "…", "mono"));
+                        Widgets.wrapped(Fingerprint.of(certificate).shortForm() + "…", "mono"));
         box.getStyleClass().add("command-box");
         box.setPrefWidth(HALF);
         return box;
@@ -147,13 +148,6 @@ final class CertificatePages {
 
     /// Matches a run of zero groups in an IPv6 address, to be abbreviated as `::`.
     private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
-
-    private static Label label(String text, String styleClass) {
-        var label = new Label(text);
-        label.setWrapText(true);
-        label.getStyleClass().add(styleClass);
-        return label;
-    }
 
     /// Builds the list of checks on the new cluster certificate.
     ///
@@ -290,8 +284,6 @@ final class CertificatePages {
                 name.setText(String.valueOf(unwritable.getMessage()));
             }
         });
-        var line = new HBox(12, name, button);
-        line.setAlignment(Pos.CENTER_LEFT);
-        return line;
+        return Widgets.row(12, name, button);
     }
 }

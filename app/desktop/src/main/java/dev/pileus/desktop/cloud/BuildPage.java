@@ -55,7 +55,7 @@ final class BuildPage {
                     summary.show(running.get() ? List.of(progress.get().summary()) : List.of());
                     head.show(List.of(progress.get().columns()));
                     rows.show(progress.get().rows());
-                    Form.show(!running.get() && !progress.get().isComplete(), again);
+                    Widgets.show(again, !running.get() && !progress.get().isComplete());
                 };
         shown.follow(progress, _ -> update.run());
         shown.follow(running, _ -> update.run());

@@ -12,23 +12,18 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
-import org.jspecify.annotations.Nullable;
 
 /// Factories for the labels, fields and rows shared by the pages of the wizard that builds a
 /// cluster.
@@ -38,8 +33,7 @@ final class CloudNodes {
     /// Returns the root node of a wizard page, styled with `cloud.css`.
     static Node page(Form form, String id) {
         var page = form.id(id).node();
-        var sheet = Objects.requireNonNull(CloudNodes.class.getResource("/css/cloud.css"));
-        page.getStylesheets().add(sheet.toExternalForm());
+        page.getStylesheets().add(Widgets.styleSheet("/css/cloud.css"));
         page.getStyleClass().add("cloud");
         return page;
     }
@@ -73,16 +67,6 @@ final class CloudNodes {
                 width, Widgets.label(messages.text(text).toUpperCase(Locale.ROOT), "caption"));
     }
 
-    static Button link(String id, String text, Runnable action) {
-        var button = new Button(text);
-        button.setId(id);
-        button.setMnemonicParsing(false);
-        button.getStyleClass().add("link");
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
-        return button;
-    }
-
     /// Creates a check box whose callback runs only when the user toggles it, not when code sets
     /// it.
     static CheckBox tick(String id, String text, boolean ticked, Consumer<Boolean> changed) {
@@ -109,18 +93,7 @@ final class CloudNodes {
         box.setId(id);
         box.getItems()
                 .setAll(Stream.concat(offered.stream(), Stream.of(chosen)).distinct().toList());
-        box.setConverter(
-                new StringConverter<>() {
-                    @Override
-                    public String toString(@Nullable T value) {
-                        return value == null ? "" : title.apply(value);
-                    }
-
-                    @Override
-                    public T fromString(String text) {
-                        return chosen;
-                    }
-                });
+        Widgets.setTitles(box, title);
         box.setValue(chosen);
         box.valueProperty().addListener((_, _, now) -> changed.accept(now));
         return box;
@@ -128,11 +101,7 @@ final class CloudNodes {
 
     /// Wraps nodes as a table column. Rows whose columns have the same widths line up.
     static HBox column(double width, Node... content) {
-        var column = Widgets.row(8, content);
-        column.setMinWidth(0);
-        column.setPrefWidth(width);
-        HBox.setHgrow(column, Priority.ALWAYS);
-        return column;
+        return Widgets.column(width, 8, content);
     }
 
     /// Wraps content in a pane that is as high as the content, up to a limit in pixels.

@@ -9,7 +9,6 @@ import dev.pileus.cloud.DiskChoice;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.CloudChoices;
 import dev.pileus.model.cloud.DiskUses;
 import dev.pileus.model.text.Messages;
@@ -64,7 +63,7 @@ final class DiskSection {
         var disks = new RowBox<>(4, this::disk);
         var files = new RowBox<>(4, this::loopFile);
         var add =
-                CloudNodes.link(
+                Widgets.link(
                         id("cloud-loop", server),
                         messages.text("cloud.disks.loop.add"),
                         () -> choices.set(uses().addLoopFile()));
@@ -73,7 +72,7 @@ final class DiskSection {
                 now -> {
                     disks.show(uses().rows());
                     files.show(uses().loopFiles());
-                    Form.show(now.spec().ceph().isPresent(), add);
+                    Widgets.show(add, now.spec().ceph().isPresent());
                 });
         var title = label(messages.text("cloud.disks.domain"), "field-note");
         var domain =
@@ -165,7 +164,7 @@ final class DiskSection {
         var remove =
                 column(
                         USE,
-                        CloudNodes.link(
+                        Widgets.link(
                                 id("cloud-remove", server, file.identity()),
                                 messages.text("cloud.disks.loop.remove"),
                                 () -> choices.set(uses().remove(file.identity()))));

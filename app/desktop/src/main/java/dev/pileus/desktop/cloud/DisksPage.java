@@ -53,7 +53,7 @@ final class DisksPage {
         }
         var obstacles = RowBox.ofRemarks("cloud-obstacles", messages);
         var loopFiles =
-                CloudNodes.link(
+                Widgets.link(
                         "cloud-loop-all",
                         messages.text("cloud.disks.loop.all"),
                         () -> change(DiskUses::addMissingLoopFiles));
@@ -61,7 +61,7 @@ final class DisksPage {
                 choices,
                 now -> {
                     obstacles.show(now.obstacles().stream().toList());
-                    Form.show(DiskUses.lacksCephDisks(now), loopFiles);
+                    Widgets.show(loopFiles, DiskUses.lacksCephDisks(now));
                 });
         return CloudNodes.page(
                 form.add(new VBox(servers, loopFiles)).add(obstacles), "cloud-disks");

@@ -2,7 +2,6 @@ package dev.pileus.desktop.cloud;
 
 import static dev.pileus.desktop.cloud.CloudNodes.column;
 import static dev.pileus.desktop.cloud.CloudNodes.heading;
-import static dev.pileus.desktop.cloud.CloudNodes.link;
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
@@ -93,7 +92,7 @@ final class FindPage {
                 session.servers,
                 servers -> {
                     rows.show(servers.rows());
-                    Form.show(servers.rows().isEmpty(), nothing);
+                    Widgets.show(nothing, servers.rows().isEmpty());
                 });
         var scroll = CloudNodes.scrolling(new VBox(rows, nothing), TABLE_HEIGHT);
         var address = addressLine();
@@ -139,13 +138,13 @@ final class FindPage {
     private Node listening(Node address) {
         var where = label("", "quiet-text");
         where.setId("cloud-listening");
-        var again = link("cloud-check", messages.text("cloud.find.check"), session::check);
+        var again = Widgets.link("cloud-check", messages.text("cloud.find.check"), session::check);
         var add =
-                link(
+                Widgets.link(
                         "cloud-by-address",
                         messages.text("cloud.find.byAddress"),
                         () -> {
-                            Form.show(true, address);
+                            Widgets.show(address, true);
                             address.lookup("#cloud-address").requestFocus();
                         });
         Runnable update =
@@ -193,9 +192,12 @@ final class FindPage {
         var line =
                 new VBox(
                         4,
-                        row(8, field, link("cloud-add", messages.text("cloud.find.add"), add)),
+                        row(
+                                8,
+                                field,
+                                Widgets.link("cloud-add", messages.text("cloud.find.add"), add)),
                         refusal);
-        Form.show(false, line);
+        Widgets.show(line, false);
         return line;
     }
 }

@@ -5,8 +5,8 @@ import static dev.pileus.desktop.theme.internal.Widgets.label;
 import static dev.pileus.desktop.theme.internal.Widgets.row;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cloud.ServerSearch;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -40,7 +40,7 @@ final class PassphraseBox extends VBox {
                                         "cloud.find.copyPassphrase",
                                         text));
         copy.setAlignment(Pos.CENTER);
-        renew = CloudNodes.link("cloud-renew", messages.text("cloud.find.renew"), session::start);
+        renew = Widgets.link("cloud-renew", messages.text("cloud.find.renew"), session::start);
         words.getStyleClass().add("mono");
         words.setId("cloud-passphrase");
         left.setId("cloud-time-left");
@@ -76,7 +76,7 @@ final class PassphraseBox extends VBox {
         words.setText(open.orElse(""));
         copy.show(open.stream().toList());
         left.setText(status.map(one -> messages.text(one.validity(now))).orElse(""));
-        Form.show(
-                open.isEmpty() && (status.isPresent() || session.failure.get().isPresent()), renew);
+        Widgets.show(
+                renew, open.isEmpty() && (status.isPresent() || session.failure.get().isPresent()));
     }
 }

@@ -117,7 +117,7 @@ final class ReviewPage {
         var outcome = new RowBox<Remark>(0, remark -> CloudNodes.note(messages, remark));
         outcome.setAlignment(Pos.CENTER_LEFT);
         var save =
-                CloudNodes.link(
+                Widgets.link(
                         "cloud-save",
                         messages.text("cloud.review.save"),
                         () -> {

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.cloud;
 
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ final class RowBox<T> extends VBox {
         super(spacing);
         this.draw = draw;
         setMinHeight(USE_PREF_SIZE);
-        Form.show(false, this);
+        Widgets.show(this, false);
     }
 
     /// Returns a column that shows each remark in a box coloured by its severity.
@@ -50,7 +50,7 @@ final class RowBox<T> extends VBox {
                 getChildren().add(index, nodes.get(index));
             }
         }
-        Form.show(!nodes.isEmpty(), this);
+        Widgets.show(this, !nodes.isEmpty());
         focused.map(id -> lookup("#" + id)).ifPresent(Node::requestFocus);
     }
 

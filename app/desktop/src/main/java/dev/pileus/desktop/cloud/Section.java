@@ -3,7 +3,6 @@ package dev.pileus.desktop.cloud;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.text.Tone;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -28,7 +27,7 @@ final class Section extends VBox {
 
     Section(String id, String title, boolean unfolded, Supplier<Node> content) {
         this.content = content;
-        toggle = CloudNodes.link(id, title, () -> unfold(drawn == null || !drawn.isVisible()));
+        toggle = Widgets.link(id, title, () -> unfold(drawn == null || !drawn.isVisible()));
         getStyleClass().add("cloud-section");
         HBox.setHgrow(summary, Priority.ALWAYS);
         getChildren().add(Widgets.row(12, toggle, summary));
@@ -48,7 +47,7 @@ final class Section extends VBox {
             getChildren().add(drawn);
         }
         if (drawn != null) {
-            Form.show(wanted, drawn);
+            Widgets.show(drawn, wanted);
         }
     }
 }

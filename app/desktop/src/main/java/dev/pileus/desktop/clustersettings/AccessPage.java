@@ -1,10 +1,8 @@
 package dev.pileus.desktop.clustersettings;
 
-import static dev.pileus.desktop.clustersettings.SettingsForm.label;
-import static dev.pileus.desktop.clustersettings.SettingsForm.link;
-
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.model.access.OpenToken;
 import dev.pileus.model.access.TrustedClient;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
@@ -57,15 +54,16 @@ final class AccessPage {
     }
 
     SettingsForm addTo(SettingsForm form) {
-        var issue = new Button(messages.text(AccessActions.ISSUE));
-        issue.setId("access-issue");
+        var issue =
+                Widgets.button(
+                        "access-issue",
+                        messages.text(AccessActions.ISSUE),
+                        () -> context.shell().actions().run(AccessActions.ISSUE));
         issue.setMinWidth(Region.USE_PREF_SIZE);
-        issue.setOnAction(_ -> context.shell().actions().run(AccessActions.ISSUE));
-        var heading = label(messages.text("access.clients"), "settings-heading");
+        var heading = Widgets.uncut(messages.text("access.clients"), "settings-heading");
         heading.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(heading, Priority.ALWAYS);
-        var head = new HBox(12, heading, issue);
-        head.setAlignment(Pos.CENTER_LEFT);
+        var head = Widgets.row(12, heading, issue);
         return form.add(head)
                 .changing(
                         "access-clients",
@@ -90,15 +88,16 @@ final class AccessPage {
 
     private <T> List<Node> draw(Listing<T> listing, String none, Function<T, Node> row) {
         var nodes = new ArrayList<Node>();
-        listing.doubt().ifPresent(why -> nodes.add(label(messages.text(why), "table-caution")));
+        listing.doubt()
+                .ifPresent(why -> nodes.add(Widgets.uncut(messages.text(why), "table-caution")));
         if (listing.items().isEmpty() && listing.doubt().isEmpty()) {
-            nodes.add(label(messages.text(none), "quiet-text"));
+            nodes.add(Widgets.uncut(messages.text(none), "quiet-text"));
         }
         listing.items().stream().limit(MOST_ROWS).map(row).forEach(nodes::add);
         if (listing.items().size() > MOST_ROWS) {
             var title = messages.text("access.all", listing.items().size());
             nodes.add(
-                    link(
+                    Widgets.link(
                             "access-all",
                             title,
                             () -> context.shell().views().show(View.Place.CERTIFICATES)));
@@ -111,10 +110,11 @@ final class AccessPage {
                 new FlowPane(
                         10,
                         0,
-                        label(client.name(), "settings-name"),
-                        label(client.shortFingerprint(), "settings-key", "mono"));
+                        Widgets.uncut(client.name(), "settings-name"),
+                        Widgets.uncut(client.shortFingerprint(), "settings-key", "mono"));
         if (client.own()) {
-            name.getChildren().add(label(messages.text("access.own"), "pill", "tone-accent"));
+            name.getChildren()
+                    .add(Widgets.uncut(messages.text("access.own"), "pill", "tone-accent"));
         }
         var entity = new Entity.Certificate(client.entry().fingerprint());
         var actions = context.shell().actions();
@@ -123,11 +123,11 @@ final class AccessPage {
                 client.name(),
                 name,
                 client.rights(),
-                link(
+                Widgets.link(
                         "access-restrict-" + id,
                         messages.text(AccessActions.RESTRICT),
                         () -> actions.run(AccessActions.RESTRICT, entity)),
-                link(
+                Widgets.link(
                         "access-revoke-" + id,
                         messages.text(AccessActions.REVOKE),
                         () -> actions.run(AccessActions.REVOKE, entity)));
@@ -140,17 +140,17 @@ final class AccessPage {
         var request = new AccessRequest.RevokeTrustToken(open.operation(), open.name());
         return row(
                 open.name(),
-                label(open.name(), "settings-name"),
+                Widgets.uncut(open.name(), "settings-name"),
                 new Phrase.Joined(" · ", List.of(open.scope().title(), token.expiry())),
                 copy,
-                link(
+                Widgets.link(
                         "access-revoke-" + open.operation(),
                         messages.text(AccessActions.REVOKE),
                         () -> context.plans().propose(request)));
     }
 
     private Node row(String subject, Node name, Phrase facts, Button change, Button revoke) {
-        var words = new VBox(2, name, label(messages.text(facts), "quiet-text"));
+        var words = new VBox(2, name, Widgets.uncut(messages.text(facts), "quiet-text"));
         words.setMinWidth(0);
         HBox.setHgrow(words, Priority.ALWAYS);
         revoke.getStyleClass().add("revoking");

@@ -1,12 +1,9 @@
 package dev.pileus.desktop.clustersettings;
 
-import static dev.pileus.desktop.clustersettings.SettingsForm.label;
-import static dev.pileus.desktop.clustersettings.SettingsForm.link;
-
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.RemarkBox;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingCatalog;
 import dev.pileus.model.settings.SettingKey;
@@ -100,8 +97,7 @@ final class KeysPage {
         var bar = new HBox(10, search);
         bar.getStyleClass().add("settings-bar");
         if (!browser.member.get().isEmpty()) {
-            var title = new Label(messages.text("settings.keys.member"));
-            title.getStyleClass().add("quiet-text");
+            var title = Widgets.label(messages.text("settings.keys.member"), "quiet-text");
             title.setMinWidth(Region.USE_PREF_SIZE);
             var members = members();
             title.setLabelFor(members);
@@ -154,7 +150,7 @@ final class KeysPage {
         }
         status.getChildren()
                 .setAll(loading ? List.of(quiet("settings.keys.reading")) : status(found.size()));
-        Form.show(!status.getChildren().isEmpty(), status);
+        Widgets.show(status, !status.getChildren().isEmpty());
     }
 
     private List<Node> status(int found) {
@@ -174,7 +170,7 @@ final class KeysPage {
         var addable = browser.addable();
         addable.ifPresent(key ->
                 lines.add(
-                        link(
+                        Widgets.link(
                                 "settings-add",
                                 messages.text("settings.keys.add", key.name()),
                                 () -> add(key))));
@@ -206,7 +202,7 @@ final class KeysPage {
             var title = messages.text("settings.keys.scriptlet");
             return withoutInput(
                     key,
-                    link(
+                    Widgets.link(
                             "settings-to-placement",
                             title,
                             () -> SettingsTab.PLACEMENT.show(context.shell())));
@@ -218,7 +214,10 @@ final class KeysPage {
                 .map(why ->
                         withoutInput(
                                 key,
-                                new VBox(2, label(messages.text(why), "settings-cell"), retry())))
+                                new VBox(
+                                        2,
+                                        Widgets.uncut(messages.text(why), "settings-cell"),
+                                        retry())))
                 .orElseGet(() ->
                         new SettingField(editor, row.member(), key, messages, lifetime).listed());
     }
@@ -228,13 +227,13 @@ final class KeysPage {
     }
 
     private Node retry() {
-        return link(
+        return Widgets.link(
                 "settings-retry",
                 messages.text("settings.keys.retry"),
                 () -> browser.readAgain(lifetime));
     }
 
     private Label quiet(String key, Object... arguments) {
-        return label(messages.text(key, arguments), "quiet-text");
+        return Widgets.uncut(messages.text(key, arguments), "quiet-text");
     }
 }

@@ -1,8 +1,7 @@
 package dev.pileus.desktop.clustersettings;
 
-import static dev.pileus.desktop.clustersettings.SettingsForm.label;
-
 import dev.pileus.api.MemberRole;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.RoleLimitForecast;
 import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
 import dev.pileus.model.settings.SettingRisks;
@@ -45,9 +44,9 @@ final class RoleGrid {
         }
         grid.addRow(
                 0,
-                label(messages.text("settings.roles.member"), "settings-column"),
-                label(messages.text("settings.roles.now"), "settings-column"),
-                label(messages.text("settings.roles.afterwards"), "settings-column"));
+                Widgets.uncut(messages.text("settings.roles.member"), "settings-column"),
+                Widgets.uncut(messages.text("settings.roles.now"), "settings-column"),
+                Widgets.uncut(messages.text("settings.roles.afterwards"), "settings-column"));
         forecast.members().stream()
                 .sorted(
                         Comparator.comparing(MemberForecast::now)
@@ -56,7 +55,9 @@ final class RoleGrid {
                 .forEach(member -> grid.addRow(grid.getRowCount(), row(member, roles, messages)));
         int omitted = forecast.members().size() - MOST_ROWS;
         return omitted > 0
-                ? List.of(grid, label(messages.text("settings.roles.more", omitted), "quiet-text"))
+                ? List.of(
+                        grid,
+                        Widgets.uncut(messages.text("settings.roles.more", omitted), "quiet-text"))
                 : List.of(grid);
     }
 
@@ -66,11 +67,12 @@ final class RoleGrid {
                         ? MemberRole.DATABASE_CLIENT
                         : messages.text(member.now().title());
         return new Node[] {
-            label(member.name(), "settings-name"),
+            Widgets.uncut(member.name(), "settings-name"),
             member.answers()
-                    ? label(now, "settings-cell")
-                    : label(messages.text("settings.roles.silent", now), "settings-cell", "silent"),
-            label(
+                    ? Widgets.uncut(now, "settings-cell")
+                    : Widgets.uncut(
+                            messages.text("settings.roles.silent", now), "settings-cell", "silent"),
+            Widgets.uncut(
                     member.isUnchanged() ? now : messages.text(member.afterwards()),
                     "settings-cell",
                     member.isUnchanged() ? "same" : "changed")

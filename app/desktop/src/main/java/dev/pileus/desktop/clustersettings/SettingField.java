@@ -1,9 +1,7 @@
 package dev.pileus.desktop.clustersettings;
 
-import static dev.pileus.desktop.clustersettings.SettingsForm.label;
-
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingKey;
@@ -41,7 +39,7 @@ final class SettingField {
     private final SettingKey key;
     private final Messages messages;
     private final TextInputControl input;
-    private final Label note = label("", "settings-note");
+    private final Label note = Widgets.uncut("", "settings-note");
 
     /// True while code replaces the field's text with the settings editor's value, so that this
     /// does not count as a user edit.
@@ -90,7 +88,8 @@ final class SettingField {
     /// title.
     Node titled(Phrase title) {
         input.setAccessibleText(messages.text(title));
-        var heading = heading(messages.text(title), label(key.name(), "settings-key", "mono"));
+        var heading =
+                heading(messages.text(title), Widgets.uncut(key.name(), "settings-key", "mono"));
         return row(new VBox(2, heading, summary(key, messages), note), input, NARROW);
     }
 
@@ -111,17 +110,17 @@ final class SettingField {
     private static VBox words(SettingKey key, Messages messages) {
         return new VBox(
                 2,
-                label(key.name(), "settings-name"),
+                Widgets.uncut(key.name(), "settings-name"),
                 summary(key, messages),
-                label(messages.text(key.facts()), "settings-key"));
+                Widgets.uncut(messages.text(key.facts()), "settings-key"));
     }
 
     private static Node heading(String title, Label beside) {
-        return new FlowPane(10, 0, label(title, "settings-name"), beside);
+        return new FlowPane(10, 0, Widgets.uncut(title, "settings-name"), beside);
     }
 
     private static Node summary(SettingKey key, Messages messages) {
-        return label(messages.text(key.summary()), "quiet-text");
+        return Widgets.uncut(messages.text(key.summary()), "quiet-text");
     }
 
     private static Node row(VBox words, Region input, int width) {
@@ -168,7 +167,7 @@ final class SettingField {
                 problem.or(() -> edit.map(_ -> stored(state.stored(member, key.name()))));
         note.setText(said.map(messages::text).orElse(""));
         note.pseudoClassStateChanged(INVALID, problem.isPresent());
-        Form.show(said.isPresent(), note);
+        Widgets.show(note, said.isPresent());
         input.pseudoClassStateChanged(EDITED, edit.isPresent() && problem.isEmpty());
         input.pseudoClassStateChanged(INVALID, problem.isPresent());
     }

@@ -3,7 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.SettingKey;
 import dev.pileus.model.settings.SettingRisks;
 import dev.pileus.model.store.ClusterImage;
@@ -16,10 +16,7 @@ import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Builds one tab of the cluster settings from fields and remarks, top to bottom.
@@ -68,7 +65,7 @@ final class SettingsForm {
     }
 
     SettingsForm heading(Phrase title) {
-        return add(label(messages.text(title), "settings-heading"));
+        return add(Widgets.uncut(messages.text(title), "settings-heading"));
     }
 
     /// Adds the field for a cluster-wide key whose title and description are built into the
@@ -113,28 +110,8 @@ final class SettingsForm {
                 shown,
                 now -> {
                     place.getChildren().setAll(draw.apply(now));
-                    Form.show(!place.getChildren().isEmpty(), place);
+                    Widgets.show(place, !place.getChildren().isEmpty());
                 });
         return add(place);
-    }
-
-    /// Creates a label that wraps, and shows underscores as they are.
-    static Label label(String text, String... styleClasses) {
-        var label = new Label(text);
-        label.setMnemonicParsing(false);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.getStyleClass().addAll(styleClasses);
-        return label;
-    }
-
-    static Button link(String id, String text, Runnable action) {
-        var button = new Button(text);
-        button.setId(id);
-        button.setMnemonicParsing(false);
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.getStyleClass().add("link");
-        button.setOnAction(_ -> action.run());
-        return button;
     }
 }

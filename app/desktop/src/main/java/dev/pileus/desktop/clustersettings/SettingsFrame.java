@@ -3,7 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.text.Messages;
@@ -11,12 +11,10 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.Objects;
 import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.layout.HBox;
@@ -51,8 +49,7 @@ final class SettingsFrame {
     }
 
     Node node() {
-        var title = new Label(messages.text("settings.title"));
-        title.getStyleClass().add("view-title");
+        var title = Widgets.label(messages.text("settings.title"), "view-title");
         title.setMinHeight(32);
         var card = new VBox(tabs(), conflict(), footer());
         card.getStyleClass().add("settings-card");
@@ -61,7 +58,7 @@ final class SettingsFrame {
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
         var help =
-                SettingsForm.link(
+                Widgets.link(
                         "settings-help",
                         messages.text("settings.help"),
                         () -> pages.showGuide(chosen.get()));
@@ -72,8 +69,7 @@ final class SettingsFrame {
         root.setMinWidth(0);
         root.getStyleClass().add("table-view-page");
         for (var sheet : List.of("/css/plan.css", "/css/settings.css")) {
-            root.getStylesheets()
-                    .add(Objects.requireNonNull(getClass().getResource(sheet)).toExternalForm());
+            root.getStylesheets().add(Widgets.styleSheet(sheet));
         }
         return root;
     }
@@ -117,7 +113,7 @@ final class SettingsFrame {
                 editor.state(),
                 state -> {
                     var first = state.conflicts().stream().findFirst();
-                    Form.show(first.isPresent(), place);
+                    Widgets.show(place, first.isPresent());
                     place.getChildren()
                             .setAll(first.map(edit -> choice(edit, state)).orElse(List.of()));
                 });
@@ -143,10 +139,8 @@ final class SettingsFrame {
     }
 
     private Node footer() {
-        var summary = new Label();
+        var summary = Widgets.wrapped("", "settings-note");
         summary.setId("settings-summary");
-        summary.getStyleClass().add("settings-note");
-        summary.setWrapText(true);
         summary.setMaxSize(Double.MAX_VALUE, 40);
         HBox.setHgrow(summary, Priority.ALWAYS);
         var discard = button("settings-discard", "settings.discard", editor::discard);
@@ -189,10 +183,8 @@ final class SettingsFrame {
     }
 
     private Button button(String id, String key, Runnable action) {
-        var button = new Button(messages.text(key));
-        button.setId(id);
+        var button = Widgets.button(id, messages.text(key), action);
         button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
         return button;
     }
 }

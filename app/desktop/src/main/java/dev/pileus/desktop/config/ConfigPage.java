@@ -3,12 +3,10 @@ package dev.pileus.desktop.config;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.text.Messages;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -52,11 +50,7 @@ final class ConfigPage {
     }
 
     VBox inInspector(Runnable enlarge) {
-        var button = new Button(messages.text("config.enlarge"));
-        button.setId("config-enlarge");
-        button.getStyleClass().add("link");
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> enlarge.run());
+        var button = Widgets.link("config-enlarge", messages.text("config.enlarge"), enlarge);
         var page =
                 page(
                         "config-",
@@ -67,12 +61,9 @@ final class ConfigPage {
     }
 
     VBox inDialog(String name, Runnable close) {
-        var title = new Label(messages.text("config.heading", name));
-        title.getStyleClass().add("dialog-title");
-        var button = new Button(messages.text("config.shrink"));
-        button.setId("config-shrink");
+        var title = Widgets.label(messages.text("config.heading", name), "dialog-title");
+        var button = Widgets.button("config-shrink", messages.text("config.shrink"), close);
         button.setCancelButton(true);
-        button.setOnAction(_ -> close.run());
         var page =
                 page(
                         "config-large-",
@@ -134,12 +125,12 @@ final class ConfigPage {
         volatileKeys.setText(messages.text("config.volatile.show", draft.volatileCount()));
         volatileKeys.setSelected(draft.showsVolatile());
         volatileKeys.setDisable(draft.isChanged());
-        Form.show(draft.volatileCount() > 0, volatileKeys);
+        Widgets.show(volatileKeys, draft.volatileCount() > 0);
         remark.setText(messages.text(state.remark()));
         remark.getStyleClass().setAll("label", state.isFault() ? "config-fault" : "quiet-text");
         var question = editor.question().filter(_ -> state.canApply());
         agreement.setText(question.map(messages::text).orElse(""));
-        Form.show(question.isPresent(), agreement);
+        Widgets.show(agreement, question.isPresent());
         apply.setDisable(!state.canApply() || (question.isPresent() && !agreement.isSelected()));
         reload.setDisable(state.sending());
     }
@@ -171,8 +162,6 @@ final class ConfigPage {
     }
 
     private static HBox row(Region... parts) {
-        var row = new HBox(8, parts);
-        row.setAlignment(Pos.CENTER_LEFT);
-        return row;
+        return Widgets.row(8, parts);
     }
 }

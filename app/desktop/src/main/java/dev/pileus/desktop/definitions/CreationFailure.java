@@ -6,7 +6,7 @@ import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
@@ -19,7 +19,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /// Shows in the overview of a pool or network on which members its creation failed, and why.
@@ -65,7 +64,7 @@ final class CreationFailure {
         shown.follow(
                 image,
                 now -> {
-                    Form.show(request.in(now).isErrored(), box);
+                    Widgets.show(box, request.in(now).isErrored());
                     why.setText(messages.text(reason(request)));
                 });
         return box;
@@ -99,9 +98,7 @@ final class CreationFailure {
     }
 
     private static Node headline(String text) {
-        var label = new Label(text);
-        label.setWrapText(true);
-        label.getStyleClass().add("failure-title");
+        var label = Widgets.wrapped(text, "failure-title");
         ToneStyle.paint(label, Tone.DANGER);
         return label;
     }

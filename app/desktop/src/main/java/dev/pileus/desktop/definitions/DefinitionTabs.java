@@ -8,7 +8,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.History;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.status.States;
@@ -26,7 +26,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -34,7 +33,6 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Provides the additional inspector tabs of storage pools, images and networks.
@@ -184,9 +182,7 @@ public final class DefinitionTabs {
     }
 
     private static Node usage(Fill fill, Messages messages) {
-        var dot = new Region();
-        dot.getStyleClass().add("dot");
-        ToneStyle.paint(dot, fill.tone());
+        var dot = Widgets.dot(fill.tone());
         var name = new Label(fill.member());
         name.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(name, Priority.ALWAYS);
@@ -200,8 +196,7 @@ public final class DefinitionTabs {
                                                         new Phrase.Bytes(known.used()),
                                                         new Phrase.Bytes(known.total())))
                                         .orElse(Phrase.verbatim("?"))));
-        var line = new HBox(8, dot, name, words);
-        line.setAlignment(Pos.CENTER_LEFT);
+        var line = Widgets.row(8, dot, name, words);
         var bar = new ProgressBar(used.map(DefinitionTabs::share).orElse(0.0));
         bar.setMaxWidth(Double.MAX_VALUE);
         bar.getStyleClass().add("wait-bar");
@@ -260,9 +255,11 @@ public final class DefinitionTabs {
 
     private Node alias(Entity.Image image, String alias, Messages messages) {
         var name = new Label(alias);
-        var remove = new Button(messages.text("definitions.alias.remove.run"));
-        remove.setId("alias-remove-" + alias);
-        remove.setOnAction(_ -> context.plans().run(new ImageChange.RemoveAlias(image, alias)));
+        var remove =
+                Widgets.button(
+                        "alias-remove-" + alias,
+                        messages.text("definitions.alias.remove.run"),
+                        () -> context.plans().run(new ImageChange.RemoveAlias(image, alias)));
         return DetailPage.row(name, remove);
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.definitions;
 import dev.pileus.api.Flags;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.MemberDevices;
@@ -25,7 +26,6 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -183,10 +183,8 @@ final class MemberGrid {
     }
 
     private static Button button(Messages messages, String key, String id, Runnable run) {
-        var button = new Button(messages.text(key));
-        button.setId(id);
+        var button = Widgets.button(id, messages.text(key), run);
         button.getStyleClass().add("link");
-        button.setOnAction(_ -> run.run());
         return button;
     }
 
@@ -249,22 +247,16 @@ final class MemberGrid {
         }
 
         private Node draw(GridRow row) {
-            var line = new HBox(10);
-            line.setAlignment(Pos.CENTER_LEFT);
-            var dot = new Region();
-            dot.getStyleClass().add("dot");
-            ToneStyle.paint(dot, States.tone(row.member().condition()));
-            var name = new Label(row.member().name());
-            name.getStyleClass().add("member-name");
-            var member = new HBox(8, dot, name);
-            member.setAlignment(Pos.CENTER_LEFT);
+            var line = Widgets.row(10);
+            var dot = Widgets.dot(States.tone(row.member().condition()));
+            var name = Widgets.label(row.member().name(), "member-name");
+            var member = Widgets.row(8, dot, name);
             GridColumn.fix(member, NAME_WIDTH);
             line.getChildren().add(member);
             for (var column : columns) {
                 line.getChildren().add(input(row, column));
             }
-            var note = new Label();
-            note.getStyleClass().add("field-note");
+            var note = Widgets.label("", "field-note");
             note.setTranslateX(NAME_WIDTH + 10);
             drawn.follow(
                     edits,

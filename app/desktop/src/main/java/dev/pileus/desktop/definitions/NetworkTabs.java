@@ -8,7 +8,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
@@ -30,7 +30,6 @@ import javafx.beans.property.SimpleLongProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
@@ -102,8 +101,7 @@ final class NetworkTabs {
     }
 
     private static Node lease(NetworkLease lease) {
-        var address = new Label(lease.address());
-        address.getStyleClass().add("mono");
+        var address = Widgets.label(lease.address(), "mono");
         var where =
                 Stream.of(lease.location(), lease.hwaddr())
                         .filter(word -> !word.isEmpty())
@@ -160,9 +158,7 @@ final class NetworkTabs {
     }
 
     private static Node state(LinkState state, Messages messages) {
-        var dot = new Region();
-        dot.getStyleClass().add("dot");
-        ToneStyle.paint(dot, state.tone());
+        var dot = Widgets.dot(state.tone());
         var name = new Label(state.member(), dot);
         name.setGraphicTextGap(8);
         return new VBox(

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.OptionGroup;
 import dev.pileus.model.text.Messages;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -19,7 +18,6 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +59,7 @@ final class SettingPicker {
         open.setId("definition-add-key");
         open.setOnAction(_ -> unfold());
         search.setId("setting-search");
-        var title = new Label(messages.text("definitions.addKey.search"));
-        title.getStyleClass().add("field-title");
+        var title = Widgets.label(messages.text("definitions.addKey.search"), "field-title");
         title.setLabelFor(search);
         panel.getChildren().setAll(title, search, list);
         search.textProperty().subscribe(this::fill);
@@ -75,16 +72,16 @@ final class SettingPicker {
         list.setFocusTraversable(false);
         list.setPlaceholder(new Label(messages.text("definitions.addKey.none")));
         list.setCellFactory(_ -> new KeyCell());
-        Form.show(false, panel);
+        Widgets.show(panel, false);
         return new VBox(open, panel);
     }
 
     private void unfold() {
         search.clear();
         fill();
-        Form.show(true, panel);
+        Widgets.show(panel, true);
         search.requestFocus();
-        Form.show(false, open);
+        Widgets.show(open, false);
         panel.getScene().getRoot().applyCss();
         panel.getScene().getRoot().layout();
         // Scrolls the page to its end: in a short window, the list would open out of view.
@@ -96,9 +93,9 @@ final class SettingPicker {
     }
 
     private void fold() {
-        Form.show(true, open);
+        Widgets.show(open, true);
         open.requestFocus();
-        Form.show(false, panel);
+        Widgets.show(panel, false);
     }
 
     private void fill() {
@@ -172,26 +169,21 @@ final class SettingPicker {
         }
 
         private Node title(Row row) {
-            var title =
-                    new Label(
-                            row.group().isEmpty()
-                                    ? messages.text("definitions.addKey.general")
-                                    : row.group());
-            title.getStyleClass().add("field-title");
-            return title;
+            return Widgets.label(
+                    row.group().isEmpty()
+                            ? messages.text("definitions.addKey.general")
+                            : row.group(),
+                    "field-title");
         }
 
         private Node line(ConfigOption option) {
-            var key = new Label(option.key());
-            key.getStyleClass().add("mono");
+            var key = Widgets.label(option.key(), "mono");
             key.setMinWidth(Region.USE_PREF_SIZE);
             key.setPrefWidth(
                     option.key().length() <= KEY_CHARACTERS ? KEY_WIDTH : Region.USE_COMPUTED_SIZE);
-            var summary = new Label(option.summary());
-            summary.getStyleClass().add("field-note");
-            var line = new HBox(12, key, summary);
+            var summary = Widgets.label(option.summary(), "field-note");
+            var line = Widgets.row(12, key, summary);
             line.getStyleClass().add("setting");
-            line.setAlignment(Pos.CENTER_LEFT);
             return line;
         }
     }

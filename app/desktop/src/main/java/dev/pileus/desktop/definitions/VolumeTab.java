@@ -14,7 +14,7 @@ import dev.pileus.desktop.schedules.ScheduleActions;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.definitions.VolumeChange.Kind;
@@ -33,13 +33,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
@@ -149,16 +145,18 @@ final class VolumeTab {
         var bar =
                 DetailPage.row(
                         selection.selectAll(messages, shown), selection.menu(messages, shown));
-        var importing = new Button(messages.text("exports.do.importVolume"));
-        importing.setId("volumes-import");
-        importing.setOnAction(_ -> context.shell().actions().run("volume.import", pool));
+        var importing =
+                Widgets.button(
+                        "volumes-import",
+                        messages.text("exports.do.importVolume"),
+                        () -> context.shell().actions().run("volume.import", pool));
         shown.follow(
                 context.cluster().image(),
                 image ->
-                        Form.show(
+                        Widgets.show(
+                                importing,
                                 image.capabilities().storesBackups()
-                                        && ImportPlan.pools(image, true).contains(pool.name()),
-                                importing));
+                                        && ImportPlan.pools(image, true).contains(pool.name())));
         var page = DetailPage.of(bar, list, importing);
         page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);
         return page;
@@ -166,8 +164,9 @@ final class VolumeTab {
 
     private Node line(
             Entity.Volume entity, StorageVolume volume, Messages messages, Lifetime shown) {
-        var name = new Label(new InstanceKey(entity.project(), entity.name()).title());
-        name.getStyleClass().add("fact-value");
+        var name =
+                Widgets.label(
+                        new InstanceKey(entity.project(), entity.name()).title(), "fact-value");
         var users =
                 volume.usedBy().stream().map(url -> url.replaceAll("\\?.*|[^?]*/", "")).toList();
         var use =
@@ -198,11 +197,10 @@ final class VolumeTab {
             menu.getItems().setAll(ActionMenu.items(actions, entity, messages));
         });
         var title =
-                new HBox(
+                Widgets.row(
                         8,
                         selection.checkBox(entity, shown),
                         new VBox(name, DetailPage.remark(place)));
-        title.setAlignment(Pos.CENTER_LEFT);
         return DetailPage.row(title, menu);
     }
 

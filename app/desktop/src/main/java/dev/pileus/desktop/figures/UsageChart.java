@@ -2,6 +2,7 @@ package dev.pileus.desktop.figures;
 
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageCurves;
 import dev.pileus.model.figures.UsageSample;
@@ -57,13 +58,11 @@ final class UsageChart {
         this.title = title;
         this.figures = figures;
         this.messages = messages;
-        var name = new Label(messages.text(title));
-        name.getStyleClass().add("usage-title");
+        var name = Widgets.label(messages.text(title), "usage-title");
         name.setMinWidth(Region.USE_PREF_SIZE);
         var head = new FlowPane(10, 0, name);
         for (int index = 0; index < figures.size(); index++) {
-            var value = new Label();
-            value.getStyleClass().add("usage-value");
+            var value = Widgets.label("", "usage-value");
             ToneStyle.paint(value, COLOURS.get(index));
             values.add(value);
         }
@@ -149,8 +148,7 @@ final class UsageChart {
     }
 
     private void label(String text, double left, double top, double width, Pos alignment) {
-        var label = new Label(text);
-        label.getStyleClass().add("load-scale");
+        var label = Widgets.label(text, "load-scale");
         label.setAlignment(alignment);
         label.setPrefWidth(width);
         label.relocate(left, top);

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.health.DomainCapacity;
 import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.text.Messages;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.ProgressBar;
@@ -64,7 +64,7 @@ final class CapacityTable {
                             line(
                                     Stream.of("capacity", "memory", "cpu", "fails")
                                             .map(key ->
-                                                    HealthRows.label(
+                                                    Widgets.uncut(
                                                             messages.text("health.heading." + key),
                                                             "health-heading"))
                                             .toArray(Node[]::new)));
@@ -100,7 +100,7 @@ final class CapacityTable {
         rows.add(
                 List.of(domain.domain(), memory, cpu, outcome),
                 () -> {
-                    var name = HealthRows.label(domain.domain(), "health-name");
+                    var name = Widgets.uncut(domain.domain(), "health-name");
                     name.setWrapText(false);
                     return line(
                             name,
@@ -115,18 +115,18 @@ final class CapacityTable {
     private Node outcome(DomainCapacity domain) {
         var outcome = domain.ifItFails();
         var detail = messages.text(outcome.detail());
-        var label = HealthRows.label(messages.text(outcome.headline()), "health-outcome");
+        var label = Widgets.uncut(messages.text(outcome.headline()), "health-outcome");
         ToneStyle.paint(label, outcome.tone());
         label.setAccessibleHelp(detail);
         label.setTooltip(new Tooltip(detail));
         return outcome.tone() == Tone.NEUTRAL
-                ? new VBox(label, HealthRows.label(detail, "health-code"))
+                ? new VBox(label, Widgets.uncut(detail, "health-code"))
                 : label;
     }
 
     private Node bar(OptionalDouble share, String text) {
         if (share.isEmpty()) {
-            return HealthRows.label(messages.text("health.capacity.untold"), "health-detail");
+            return Widgets.uncut(messages.text("health.capacity.untold"), "health-detail");
         }
         var bar = new ProgressBar(Math.min(1, share.getAsDouble()));
         ToneStyle.paint(bar, share.getAsDouble() > BUSY ? Tone.DANGER : Tone.ACCENT);
@@ -137,11 +137,9 @@ final class CapacityTable {
         bar.setTooltip(new Tooltip(text));
         HBox.setHgrow(bar, Priority.ALWAYS);
         var percent =
-                HealthRows.label(messages.quantities().share(share.getAsDouble()), "health-code");
+                Widgets.uncut(messages.quantities().share(share.getAsDouble()), "health-code");
         percent.setMinWidth(48);
-        var cell = new HBox(8, bar, percent);
-        cell.setAlignment(Pos.CENTER_LEFT);
-        return cell;
+        return Widgets.row(8, bar, percent);
     }
 
     private static Node line(Node... cells) {

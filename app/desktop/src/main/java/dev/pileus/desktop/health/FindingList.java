@@ -1,5 +1,6 @@
 package dev.pileus.desktop.health;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
@@ -161,15 +162,15 @@ final class FindingList {
 
     private HBox row(Kind kind, CheckFindingGroup group, List<String> texts) {
         var lines = new ArrayList<Label>();
-        lines.add(HealthRows.label(texts.get(0), "health-name"));
-        lines.add(HealthRows.label(texts.get(1), "health-detail"));
+        lines.add(Widgets.uncut(texts.get(0), "health-name"));
+        lines.add(Widgets.uncut(texts.get(1), "health-detail"));
         if (!texts.get(2).isEmpty()) {
-            lines.add(HealthRows.label(texts.get(2), "health-advice"));
+            lines.add(Widgets.uncut(texts.get(2), "health-advice"));
         }
         var code =
                 new HBox(
                         6,
-                        HealthRows.label(kind.code() + "  ·", "health-code"),
+                        Widgets.uncut(kind.code() + "  ·", "health-code"),
                         muteLink(kind, group, texts.get(0)));
         code.setAlignment(Pos.BASELINE_RIGHT);
         var row =

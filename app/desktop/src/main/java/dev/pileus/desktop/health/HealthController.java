@@ -3,6 +3,7 @@ package dev.pileus.desktop.health;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
@@ -63,7 +64,7 @@ final class HealthController {
                     table.show(report.map(Assessment::capacityRows).orElse(List.of()));
                     var trouble = checked.flatMap(HealthState.Checked::notice);
                     notice.setText(trouble.map(messages::text).orElse(""));
-                    HealthRows.showIf(notice, trouble.isPresent());
+                    Widgets.show(notice, trouble.isPresent());
                 });
     }
 

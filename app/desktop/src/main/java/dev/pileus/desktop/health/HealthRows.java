@@ -2,6 +2,7 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ final class HealthRows {
     }
 
     void addHeading(String text) {
-        add(text, () -> label(text, "health-heading"));
+        add(text, () -> Widgets.uncut(text, "health-heading"));
     }
 
     /// Replaces the section's displayed rows with those queued by [#add] since the last commit.
@@ -54,7 +55,7 @@ final class HealthRows {
         }
         shown = next;
         next = new LinkedHashMap<>();
-        showIf(box, !rows.isEmpty());
+        Widgets.show(box, !rows.isEmpty());
     }
 
     /// Lays out a row: an icon, lines of text that wrap, and links on the right.
@@ -74,24 +75,11 @@ final class HealthRows {
         return row;
     }
 
-    static Label label(String text, String style) {
-        var label = new Label(text);
-        label.getStyleClass().add(style);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        return label;
-    }
-
     static Button link(String text, String style, Runnable action) {
         var link = new Button(text);
         link.setMnemonicParsing(false);
         link.getStyleClass().addAll("link", style);
         link.setOnAction(_ -> action.run());
         return link;
-    }
-
-    static void showIf(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.health;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
@@ -76,19 +77,19 @@ final class SkippedList {
                                         MaterialDesignC.CHECK_CIRCLE,
                                         "",
                                         List.of(
-                                                HealthRows.label(
+                                                Widgets.uncut(
                                                         messages.text(
                                                                 "health.none",
                                                                 messages.text(code.title())),
                                                         "health-advice")),
-                                        HealthRows.label(code.name(), "health-code")));
+                                        Widgets.uncut(code.name(), "health-code")));
             }
             addByReason(others, known.notApplicable(), MaterialDesignM.MINUS_CIRCLE_OUTLINE);
         }
     }
 
     private Node heading(String title) {
-        var label = HealthRows.label(title, "health-heading");
+        var label = Widgets.uncut(title, "health-heading");
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
         var link = HealthRows.link(foldText(), "health-fold", () -> {});
@@ -122,10 +123,10 @@ final class SkippedList {
                         : codes.stream()
                                 .map(code -> messages.text(code.title()))
                                 .collect(Collectors.joining(" · "));
-        var name = HealthRows.label(title, "health-name");
-        var why = HealthRows.label(reason, "health-detail");
+        var name = Widgets.uncut(title, "health-name");
+        var why = Widgets.uncut(reason, "health-detail");
         var names =
-                HealthRows.label(
+                Widgets.uncut(
                         codes.stream().map(CheckId::name).collect(Collectors.joining(" · ")),
                         "health-code");
         return codes.size() > 1

@@ -8,8 +8,6 @@ import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -21,19 +19,22 @@ record DeletionQuestion(Shell shell, Runnable delete) implements Content {
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
         var title = Widgets.label(messages.text("history.delete.title"), "dialog-title");
-        var loss = new Label(messages.text("history.delete.loss"));
-        loss.setWrapText(true);
-        var cancel = new Button(messages.text("wizard.cancel"));
-        cancel.setId("history-keep");
+        var loss = Widgets.wrapped(messages.text("history.delete.loss"));
+        var cancel =
+                Widgets.button(
+                        "history-keep",
+                        messages.text("wizard.cancel"),
+                        () -> shell.dialog().set(Optional.empty()));
         cancel.setCancelButton(true);
-        cancel.setOnAction(_ -> shell.dialog().set(Optional.empty()));
-        var confirm = new Button(messages.text("history.delete.confirm"));
-        confirm.setId("history-delete");
+        var confirm =
+                Widgets.button(
+                        "history-delete",
+                        messages.text("history.delete.confirm"),
+                        () -> {
+                            shell.dialog().set(Optional.empty());
+                            delete.run();
+                        });
         confirm.getStyleClass().add("dangerous");
-        confirm.setOnAction(_ -> {
-            shell.dialog().set(Optional.empty());
-            delete.run();
-        });
         var buttons = new HBox(12, cancel, confirm);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         var card = new VBox(18, title, loss, buttons);

@@ -2,6 +2,7 @@ package dev.pileus.desktop.history;
 
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -12,9 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.ColumnConstraints;
@@ -77,15 +76,16 @@ final class EntryDetails {
         var title = wrapped(messages.text(EntryTexts.title(entry)), "verdict-title");
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        var heading = new HBox(12, title);
-        heading.setAlignment(Pos.CENTER_LEFT);
+        var heading = Widgets.row(12, title);
         history.map()
                 .ifPresent(map -> {
-                    var link = new Button(messages.text("history.showMap"));
-                    link.setId("history-show-map");
+                    var link =
+                            Widgets.button(
+                                    "history-show-map",
+                                    messages.text("history.showMap"),
+                                    () -> map.accept(moment(entry)));
                     link.getStyleClass().addAll("link", "history-link");
                     link.setMinWidth(Region.USE_PREF_SIZE);
-                    link.setOnAction(_ -> map.accept(moment(entry)));
                     heading.getChildren().add(link);
                 });
         return heading;

@@ -2,6 +2,7 @@ package dev.pileus.desktop.history;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.text.Messages;
@@ -20,8 +21,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.StackPane;
-import javafx.util.StringConverter;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
 /// The search field and the filters of the History view. They wrap in a narrow window.
@@ -91,18 +90,7 @@ final class HistoryFilterBar {
         box.setId("history-" + name);
         box.getStyleClass().add("history-choice");
         box.setAccessibleText(messages.text("history.filter." + name));
-        box.setConverter(
-                new StringConverter<>() {
-                    @Override
-                    public String toString(@Nullable T value) {
-                        return value == null ? "" : title.apply(value);
-                    }
-
-                    @Override
-                    public T fromString(String text) {
-                        return box.getValue();
-                    }
-                });
+        Widgets.setTitles(box, title);
         box.valueProperty().addListener((_, _, _) -> changed());
     }
 

@@ -4,6 +4,7 @@ import static dev.pileus.desktop.theme.internal.Widgets.label;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryPager;
 import dev.pileus.model.history.HistoryPager.Pages;
@@ -94,9 +95,7 @@ final class HistoryPage {
                         item("history.action.json", () -> view.export(Format.JSON)));
         var guide = item("history.guide", () -> history.shell().showGuide("history.md"));
         var recording = menu("recording", turn, guide, new SeparatorMenuItem(), delete);
-        var heading = new HBox(12, title, status, export, recording);
-        heading.setAlignment(Pos.CENTER_LEFT);
-        return heading;
+        return Widgets.row(12, title, status, export, recording);
     }
 
     private MenuButton menu(String name, MenuItem... items) {

@@ -12,11 +12,9 @@ import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
-import java.util.Objects;
 import javafx.geometry.HPos;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -36,8 +34,7 @@ public final class RecentChanges implements Content {
     }
 
     static String styleSheet() {
-        var sheet = RecentChanges.class.getResource("/css/history.css");
-        return Objects.requireNonNull(sheet).toExternalForm();
+        return Widgets.styleSheet("/css/history.css");
     }
 
     @Override
@@ -72,10 +69,12 @@ public final class RecentChanges implements Content {
         var title = Widgets.label(messages.text("history.recent"), "history-heading");
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        var link = new Button(messages.text("history.title"));
-        link.setId("recent-history");
+        var link =
+                Widgets.button(
+                        "recent-history",
+                        messages.text("history.title"),
+                        () -> history.shell().views().show(View.Place.HISTORY));
         link.getStyleClass().addAll("link", "history-link");
-        link.setOnAction(_ -> history.shell().views().show(View.Place.HISTORY));
         var heading = new HBox(title, link);
         heading.setAlignment(Pos.CENTER_LEFT);
         return heading;

@@ -3,6 +3,7 @@ package dev.pileus.desktop.inspector;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
@@ -73,8 +74,7 @@ final class ActionButtons {
                         .distinct()
                         .collect(Collectors.joining("\n"));
         note.setText(reasons);
-        note.setVisible(!reasons.isEmpty());
-        note.setManaged(!reasons.isEmpty());
+        Widgets.show(note, !reasons.isEmpty());
     }
 
     private Button button(Offer offer, Entity entity) {

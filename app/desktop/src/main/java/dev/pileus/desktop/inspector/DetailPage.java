@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -126,10 +127,7 @@ public final class DetailPage {
 
     /// Returns a wrapping label in the muted text style.
     public static Label remark(String text) {
-        var label = new Label(text);
-        label.setWrapText(true);
-        label.getStyleClass().add("quiet-text");
-        return label;
+        return Widgets.wrapped(text, "quiet-text");
     }
 
     /// An additional inspector tab beside the overview.

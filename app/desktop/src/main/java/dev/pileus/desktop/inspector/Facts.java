@@ -1,5 +1,6 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -47,16 +48,13 @@ final class Facts {
     }
 
     private static Node name(Fact.Line line) {
-        var name = new Label(line.title());
-        name.getStyleClass().add("fact-name");
+        var name = Widgets.label(line.title(), "fact-name");
         name.setMinWidth(Label.USE_PREF_SIZE);
         return name;
     }
 
     private Node value(Fact.Line line) {
-        var value = new Label(line.value());
-        value.getStyleClass().add("fact-value");
-        value.setWrapText(true);
+        var value = Widgets.wrapped(line.value(), "fact-value");
         value.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(value, Priority.ALWAYS);
         var copy = new MenuItem(messages.text("inspector.copy"));

@@ -6,6 +6,7 @@ import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.inspector.Facts.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -62,8 +63,7 @@ final class InstanceController {
                         messages.text(States.name(instance, silent)),
                         messages.text(States.type(instance)),
                         instance.location()));
-        silence.setVisible(silent);
-        silence.setManaged(silent);
+        Widgets.show(silence, silent);
         silenceTitle.setText(sentence.map(messages::text).orElse(""));
         lines.show(facts(instance, image));
         offers.offer(new Entity.Instance(instance.project(), instance.name()));

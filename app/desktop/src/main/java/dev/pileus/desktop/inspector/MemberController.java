@@ -8,6 +8,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.inspector.Facts.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.internal.MemberVerdict;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.fxml.FXML;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ProgressBar;
@@ -108,9 +108,9 @@ final class MemberController {
         showSilence(member, work);
         lines.show(facts(member, image));
         boolean answers = !member.isSilent();
-        present(load, answers && !member.loadHistory().isEmpty());
+        Widgets.show(load, answers && !member.loadHistory().isEmpty());
         showLoad(member);
-        present(failure, !member.reachability().hasFailed());
+        Widgets.show(failure, !member.reachability().hasFailed());
         showFailure(member, image);
         offers.offer(new Entity.Member(member.name()));
         verdicts.take(image);
@@ -184,11 +184,11 @@ final class MemberController {
 
     private void showSilence(MemberImage member, OwnWork work) {
         var sentence = States.silence(member).filter(_ -> !work.expectsOutage(member.name()));
-        present(silence, sentence.isPresent());
+        Widgets.show(silence, sentence.isPresent());
         silenceTitle.setText(sentence.map(messages::text).orElse(""));
         var remark = member.condition() == MemberStatus.ONLINE ? "" : remark(member);
         silenceDetail.setText(remark);
-        present(silenceDetail, !remark.isEmpty());
+        Widgets.show(silenceDetail, !remark.isEmpty());
     }
 
     private String remark(MemberImage member) {
@@ -222,19 +222,14 @@ final class MemberController {
         services.show(verdict);
         var grounds = messages.text(headline.detail());
         rebootGrounds.setText(grounds);
-        present(rebootGrounds, !grounds.isBlank());
+        Widgets.show(rebootGrounds, !grounds.isBlank());
     }
 
     private void cannotTell(Throwable failure) {
         reboot.setVisible(true);
         ToneStyle.paint(reboot, Tone.NEUTRAL);
         rebootAnswer.setText(messages.text("inspector.reboot.unknown"));
-        present(rebootGrounds, false);
+        Widgets.show(rebootGrounds, false);
         services.clear();
-    }
-
-    private static void present(Node node, boolean wanted) {
-        node.setVisible(wanted);
-        node.setManaged(wanted);
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -45,8 +46,7 @@ final class PlainController {
     void show(PlainPage page) {
         ToneStyle.paint(dot, page.tone());
         // Hides a grey dot, which would suggest "stopped" for an entity that has no state.
-        dot.setVisible(page.tone() != Tone.NEUTRAL);
-        dot.setManaged(dot.isVisible());
+        Widgets.show(dot, page.tone() != Tone.NEUTRAL);
         name.setText(messages.text(page.title()));
         status.setText(messages.text(page.status()));
         lines.show(page.facts());

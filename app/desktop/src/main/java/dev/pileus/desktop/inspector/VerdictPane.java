@@ -3,17 +3,15 @@ package dev.pileus.desktop.inspector;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.status.internal.VerdictRow;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -30,10 +28,12 @@ final class VerdictPane {
         this.place = place;
         this.messages = messages;
         for (var action : List.of("services.hosts", "services.again")) {
-            var link = new Button(messages.text(action));
-            link.setId(action.replace('.', '-'));
+            var link =
+                    Widgets.button(
+                            action.replace('.', '-'),
+                            messages.text(action),
+                            () -> actions.run(action));
             link.getStyleClass().add("link");
-            link.setOnAction(_ -> actions.run(action));
             links.getChildren().add(link);
         }
         place.getChildren().setAll(rows, links);
@@ -41,13 +41,13 @@ final class VerdictPane {
     }
 
     void clear() {
-        Form.show(false, place);
+        Widgets.show(place, false);
     }
 
     void show(MemberVerdict verdict) {
         rows.getChildren().setAll(VerdictRow.of(verdict).stream().map(this::row).toList());
-        Form.show(!verdict.services().isEmpty(), links);
-        Form.show(true, place);
+        Widgets.show(links, !verdict.services().isEmpty());
+        Widgets.show(place, true);
     }
 
     private Node row(VerdictRow row) {
@@ -63,12 +63,8 @@ final class VerdictPane {
         title.getStyleClass().add("verdict-title");
         title.setAccessibleText(
                 title.getText() + ": " + messages.text(RebootWords.answer(row.answer())));
-        var ground = new Label(messages.text(row.ground()));
-        ground.getStyleClass().add("verdict-detail");
-        ground.setWrapText(true);
-        ground.setMinHeight(Region.USE_PREF_SIZE);
-        var age = new Label(messages.text(row.age(messages.moments().now())));
-        age.getStyleClass().add("quiet-text");
+        var ground = Widgets.uncut(messages.text(row.ground()), "verdict-detail");
+        var age = Widgets.label(messages.text(row.age(messages.moments().now())), "quiet-text");
         var box = new VBox(2, new FlowPane(6, 0, title, age), ground);
         box.getStyleClass().add("verdict-row");
         ToneStyle.paint(box, RebootWords.tone(row.answer()));

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.instances;
 
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class FileQuestion {
     /// Replaces the current prompt; without arguments, hides the bar.
     private void ask(Node... question) {
         node.getChildren().setAll(question);
-        Form.show(question.length > 0, node);
+        Widgets.show(node, question.length > 0);
     }
 
     /// Asks for the name of a new folder.
@@ -119,13 +119,15 @@ final class FileQuestion {
     }
 
     private Button button(String word, Runnable run) {
-        var button = new Button(messages.text("instances.files." + word));
-        button.setId("files-" + word);
+        var button =
+                Widgets.button(
+                        "files-" + word,
+                        messages.text("instances.files." + word),
+                        () -> {
+                            ask();
+                            run.run();
+                        });
         button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> {
-            ask();
-            run.run();
-        });
         return button;
     }
 }

@@ -6,6 +6,7 @@ import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.instances.internal.FileTransfer;
 import dev.pileus.model.instances.internal.FileTransfer.Downloaded;
@@ -21,7 +22,6 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
@@ -131,19 +131,15 @@ final class FilesPane {
     }
 
     private Node bar() {
-        var bar =
-                new HBox(
-                        8,
-                        up,
-                        path,
-                        button("upload", this::chooseUpload),
-                        button("newFolder", () -> question.askName(this::makeFolder)),
-                        ofSelected("download", this::fetchSelected),
-                        ofSelected(
-                                "edit", () -> selected().map(this::path).ifPresent(editing::edit)),
-                        ofSelected("delete", this::deleteSelected));
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+        return Widgets.row(
+                8,
+                up,
+                path,
+                button("upload", this::chooseUpload),
+                button("newFolder", () -> question.askName(this::makeFolder)),
+                ofSelected("download", this::fetchSelected),
+                ofSelected("edit", () -> selected().map(this::path).ifPresent(editing::edit)),
+                ofSelected("delete", this::deleteSelected));
     }
 
     private void chooseUpload() {
@@ -153,10 +149,8 @@ final class FilesPane {
     }
 
     private Button button(String word, Runnable run) {
-        var button = new Button(messages.text("instances.files." + word));
-        button.setId("files-" + word);
+        var button = Widgets.button("files-" + word, messages.text("instances.files." + word), run);
         button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> run.run());
         return button;
     }
 

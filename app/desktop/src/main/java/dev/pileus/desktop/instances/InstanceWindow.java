@@ -8,7 +8,7 @@ import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
 import dev.pileus.desktop.shell.UnfinishedWork;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
@@ -28,7 +28,6 @@ import javafx.scene.control.TabPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -288,17 +287,15 @@ public final class InstanceWindow {
     /// commands typed in a terminal run without confirmation.
     private Node bar(Lifetime open) {
         var name = new Label(clusterName());
-        var mark = new Label();
-        mark.getStyleClass().add("pill");
-        var bar = new HBox(10, name, mark);
+        var mark = Widgets.label("", "pill");
+        var bar = Widgets.row(10, name, mark);
         bar.setId("instance-mark");
-        bar.setAlignment(Pos.CENTER_LEFT);
         bar.setMinHeight(34);
         bar.getStyleClass().addAll("top-bar", "marked");
         open.follow(
                 context.shell().mark(),
                 pill -> {
-                    Form.show(pill.isPresent(), bar);
+                    Widgets.show(bar, pill.isPresent());
                     pill.ifPresent(one -> {
                         ToneStyle.paint(bar, one.tone());
                         ToneStyle.paint(mark, one.tone());

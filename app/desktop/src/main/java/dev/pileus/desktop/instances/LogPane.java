@@ -3,11 +3,11 @@ package dev.pileus.desktop.instances;
 import dev.pileus.client.InstanceCalls;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
@@ -52,9 +52,11 @@ final class LogPane {
     }
 
     Node node() {
-        var refresh = new Button(messages.text("instances.log.refresh"));
-        refresh.setId("instance-log-refresh");
-        refresh.setOnAction(_ -> read());
+        var refresh =
+                Widgets.button(
+                        "instance-log-refresh",
+                        messages.text("instances.log.refresh"),
+                        () -> read());
         tasks.start(
                 "list logs",
                 shown,

@@ -8,6 +8,7 @@ import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.schedules.ScheduleSummary;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.operations.SnapshotChanges;
 import dev.pileus.model.request.InstanceRequest;
@@ -22,8 +23,6 @@ import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The inspector tab that lists an instance's snapshots, newest first, with buttons to restore or
@@ -94,8 +93,7 @@ public final class SnapshotTab {
 
     private Node row(InstanceKey instance, InstanceSnapshot snapshot, Messages messages) {
 
-        var name = new Label(snapshot.name());
-        name.getStyleClass().add("fact-value");
+        var name = Widgets.label(snapshot.name(), "fact-value");
         var taken = DetailPage.remark(messages.text(new Phrase.Moment(snapshot.createdAt())));
         return DetailPage.row(
                 new VBox(name, taken),
@@ -108,12 +106,10 @@ public final class SnapshotTab {
             InstanceSnapshot snapshot,
             InstanceEdit.Kind kind,
             Messages messages) {
-        var button = new Button(messages.text(kind.key() + "run"));
-        button.setId(kind.name().toLowerCase(Locale.ROOT) + "-" + snapshot.name());
-        button.getStyleClass().add("link");
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> context.plans().propose(request(kind, instance, snapshot.name())));
-        return button;
+        return Widgets.link(
+                kind.name().toLowerCase(Locale.ROOT) + "-" + snapshot.name(),
+                messages.text(kind.key() + "run"),
+                () -> context.plans().propose(request(kind, instance, snapshot.name())));
     }
 
     /// Returns the request that restores an instance snapshot if `kind` is `REVERT`, and otherwise

@@ -5,6 +5,7 @@ import dev.pileus.client.TerminalSession;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tab;
 import javafx.scene.layout.StackPane;
@@ -87,9 +87,8 @@ final class TerminalTab {
     /// Marks the shell as exited. Its output stays readable, and the next terminal opens in a new
     /// tab.
     private void showEnd() {
-        var words = new Label(text("instances.terminal.ended"));
+        var words = Widgets.label(text("instances.terminal.ended"), "pill");
         words.setId("terminal-ended");
-        words.getStyleClass().add("pill");
         StackPane.setAlignment(words, Pos.BOTTOM_RIGHT);
         StackPane.setMargin(words, new Insets(8));
         node.getChildren().add(words);
@@ -97,15 +96,16 @@ final class TerminalTab {
     }
 
     private void fail(Throwable failure) {
-        var words = new Label(ErrorTexts.plain(failure));
-        words.setWrapText(true);
-        var retry = new Button(text("instances.terminal.retry"));
-        retry.setId("terminal-retry");
-        retry.setOnAction(_ -> {
-            if (!context.plans().refuseIfReadOnly()) {
-                connect();
-            }
-        });
+        var words = Widgets.wrapped(ErrorTexts.plain(failure));
+        var retry =
+                Widgets.button(
+                        "terminal-retry",
+                        text("instances.terminal.retry"),
+                        () -> {
+                            if (!context.plans().refuseIfReadOnly()) {
+                                connect();
+                            }
+                        });
         var page = new VBox(12, words, retry);
         page.setAlignment(Pos.CENTER);
         page.getStyleClass().add("instance-page");

@@ -1,11 +1,9 @@
 package dev.pileus.desktop.instances;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
@@ -35,24 +33,18 @@ final class TextEditor {
         area.setId("files-text");
         area.getStyleClass().add("mono");
         VBox.setVgrow(area, Priority.ALWAYS);
-        var title = new Label(path);
-        title.getStyleClass().add("mono");
+        var title = Widgets.label(path, "mono");
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        var leave = new Button(messages.text("instances.files.back"));
-        leave.setId("files-back");
-        leave.setOnAction(_ -> back.run());
-        var keep = new Button(messages.text("instances.files.save"));
-        keep.setId("files-save");
+        var leave = Widgets.button("files-back", messages.text("instances.files.back"), back);
+        var keep = Widgets.button("files-save", messages.text("instances.files.save"), save);
         keep.getStyleClass().add("accent");
-        keep.setOnAction(_ -> save.run());
         area.setOnKeyPressed(key -> {
             if (key.isShortcutDown() && key.getCode() == KeyCode.S) {
                 save.run();
             }
         });
-        var bar = new HBox(8, title, leave, keep);
-        bar.setAlignment(Pos.CENTER_LEFT);
+        var bar = Widgets.row(8, title, leave, keep);
         var editor = new VBox(8, bar, area);
         VBox.setVgrow(editor, Priority.ALWAYS);
         return Optional.of(new TextEditor(editor, area));

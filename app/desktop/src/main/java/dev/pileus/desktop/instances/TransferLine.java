@@ -3,6 +3,7 @@ package dev.pileus.desktop.instances;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.OptionalLong;
@@ -72,8 +73,7 @@ final class TransferLine {
 
     private void count(int more) {
         moving += more;
-        stop.setVisible(moving > 0);
-        stop.setManaged(moving > 0);
+        Widgets.show(stop, moving > 0);
     }
 
     boolean isMoving() {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import java.util.Optional;
 import javafx.geometry.Bounds;
@@ -93,8 +94,7 @@ final class DraggedItem {
     /// pointer.
     void liftName(Pane layer) {
         grip = BESIDE_POINTER;
-        var label = new Label();
-        label.setWrapText(true);
+        var label = Widgets.wrapped("");
         label.setMaxWidth(LABEL_WIDTH);
         lift(label, layer);
         say("");

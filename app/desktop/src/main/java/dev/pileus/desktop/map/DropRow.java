@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import javafx.scene.layout.Region;
 
 /// The row below the map that holds the maintenance tray and, during a drag, the bin for removing a
@@ -33,8 +34,7 @@ final class DropRow extends Region {
 
     /// Hides or shows the row; while it is hidden, the map takes its space.
     void fold(boolean folded) {
-        setVisible(!folded);
-        setManaged(!folded);
+        Widgets.show(this, !folded);
     }
 
     boolean isLow() {

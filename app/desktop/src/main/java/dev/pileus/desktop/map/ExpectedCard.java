@@ -2,17 +2,15 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -29,12 +27,11 @@ final class ExpectedCard extends VBox {
             Actions actions,
             Messages messages) {
         var entity = new Entity.ExpectedMember(member.name());
-        var name = styled(member.name(), "member-name");
-        var left = styled(texts.timeLeft(member), "member-address");
-        var state = styled(texts.state(member, image), "expected-state");
+        var name = Widgets.label(member.name(), "member-name");
+        var left = Widgets.label(texts.timeLeft(member), "member-address");
+        var state = Widgets.label(texts.state(member, image), "expected-state");
         state.setWrapText(true);
-        var heading = new HBox(8, name, space(), left);
-        heading.setAlignment(Pos.CENTER_LEFT);
+        var heading = Widgets.row(8, name, Widgets.gap(), left);
         var buttons = new FlowPane(10, 0);
         var offers = actions.offeredFor(entity);
         offered = offers.stream().map(Action::id).toList();
@@ -68,17 +65,5 @@ final class ExpectedCard extends VBox {
         }
         button.setOnAction(_ -> action.run().accept(entity));
         return button;
-    }
-
-    private static Region space() {
-        var space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        return space;
-    }
-
-    private static Label styled(String text, String styleClass) {
-        var label = new Label(text);
-        label.getStyleClass().add(styleClass);
-        return label;
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.internal.Restarts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -46,8 +47,7 @@ final class MaintenanceTray extends HBox {
     MaintenanceTray(Messages messages, Supplier<TrayCard> newCard) {
         this.messages = messages;
         this.newCard = newCard;
-        var title = new Label(messages.text("map.maintenance"));
-        title.getStyleClass().add("tray-title");
+        var title = Widgets.label(messages.text("map.maintenance"), "tray-title");
         sentence.getStyleClass().add("tray-sentence");
         sentence.setWrapText(true);
         quorum.getStyleClass().add("tray-quorum");
@@ -151,21 +151,18 @@ final class MaintenanceTray extends HBox {
         if (past) {
             invitation = "timeline.trayEmpty";
         }
-        scroll.setVisible(hasCards && said == null);
-        scroll.setManaged(hasCards && said == null);
+        Widgets.show(scroll, hasCards && said == null);
         sentence.setText(
                 said != null
                         ? said.sentence()
                         : messages.text(hasCards ? "map.trayBack" : invitation));
         boolean explains = !(low || past) || !hasCards || said != null;
-        sentence.setVisible(explains);
-        sentence.setManaged(explains);
+        Widgets.show(sentence, explains);
         sentence.setMaxWidth(said == null && hasCards ? 190 : Double.MAX_VALUE);
         HBox.setHgrow(words, said != null || !hasCards ? Priority.ALWAYS : Priority.NEVER);
         var line = said == null ? "" : said.quorum();
         quorum.setText(line);
-        quorum.setVisible(!line.isEmpty());
-        quorum.setManaged(!line.isEmpty());
+        Widgets.show(quorum, !line.isEmpty());
         ToneStyle.paint(quorum, said == null ? Tone.NEUTRAL : said.tone());
     }
 }

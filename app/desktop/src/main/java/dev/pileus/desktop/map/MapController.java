@@ -6,6 +6,7 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
@@ -239,8 +240,7 @@ public final class MapController {
         menu.offer(maintain, MapMenu.MAINTAIN);
         if (past.isPresent()) {
             for (var button : List.of(add, form, maintain)) {
-                button.setVisible(false);
-                button.setManaged(false);
+                Widgets.show(button, false);
             }
         }
     }

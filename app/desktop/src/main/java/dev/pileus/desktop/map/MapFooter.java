@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;
@@ -79,7 +80,6 @@ final class MapFooter extends HBox {
         remark.setText(text);
         remark.setVisible(!text.isEmpty());
         legend.setVisible(text.isEmpty() && !edges.isEmpty());
-        broken.setVisible(edges.stream().anyMatch(edge -> edge.to().card().isSilent()));
-        broken.setManaged(broken.isVisible());
+        Widgets.show(broken, edges.stream().anyMatch(edge -> edge.to().card().isSilent()));
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.TrayCard.StatusDot;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Tone;
@@ -35,17 +36,17 @@ final class MemberCard extends Pane {
 
     private final CardTexts texts;
     private final StatusDot status = new StatusDot();
-    private final Label name = styled("member-name");
-    private final Label address = styled("member-address");
+    private final Label name = Widgets.label("", "member-name");
+    private final Label address = Widgets.label("", "member-address");
     private final HBox badges = row();
     private final HBox groups = row();
     private final InstanceDots dots;
     private final LoadBar processor = new LoadBar();
     private final LoadBar memory = new LoadBar();
-    private final Label condition = styled("member-condition");
-    private final Label message = styled("member-message");
-    private final Label needed = styled("needed");
-    private final Label tag = styled("card-tag");
+    private final Label condition = Widgets.label("", "member-condition");
+    private final Label message = Widgets.label("", "member-message");
+    private final Label needed = Widgets.label("", "needed");
+    private final Label tag = Widgets.label("", "card-tag");
     private @Nullable Tooltip fullText;
     private @Nullable CardContent content;
     private String duty = "";
@@ -277,15 +278,7 @@ final class MemberCard extends Pane {
     }
 
     private static Node chip(String group) {
-        var label = new Label(group);
-        label.getStyleClass().add("chip");
-        return label;
-    }
-
-    private static Label styled(String styleClass) {
-        var label = new Label();
-        label.getStyleClass().add(styleClass);
-        return label;
+        return Widgets.label(group, "chip");
     }
 
     private static HBox row() {

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.text.Messages;
@@ -35,10 +36,8 @@ final class RaftPanel extends HBox {
     }
 
     private Label addFigure(String key) {
-        var title = new Label(messages.text(key));
-        title.getStyleClass().add("raft-title");
-        var value = new Label();
-        value.getStyleClass().add("raft-value");
+        var title = Widgets.label(messages.text(key), "raft-title");
+        var value = Widgets.label("", "raft-value");
         var figure = new VBox(title, value);
         figure.getStyleClass().add("raft-figure");
         HBox.setHgrow(figure, Priority.ALWAYS);

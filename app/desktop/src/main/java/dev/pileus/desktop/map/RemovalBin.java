@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
@@ -17,8 +18,7 @@ final class RemovalBin extends VBox {
     private final Label quorum = new Label();
 
     RemovalBin(Messages messages) {
-        var title = new Label(messages.text("map.bin"));
-        title.getStyleClass().add("bin-title");
+        var title = Widgets.label(messages.text("map.bin"), "bin-title");
         sentence.getStyleClass().add("bin-sentence");
         sentence.setWrapText(true);
         quorum.getStyleClass().addAll("bin-sentence", "toned");
@@ -34,14 +34,12 @@ final class RemovalBin extends VBox {
     ///
     /// @param over whether the pointer is over the bin
     void announce(@Nullable DragForecast forecast, boolean over) {
-        setVisible(forecast != null);
-        setManaged(forecast != null);
+        Widgets.show(this, forecast != null);
         pseudoClassStateChanged(TARGET, over);
         if (forecast != null) {
             sentence.setText(forecast.sentence());
             quorum.setText(forecast.quorum());
-            quorum.setVisible(!forecast.quorum().isEmpty());
-            quorum.setManaged(!forecast.quorum().isEmpty());
+            Widgets.show(quorum, !forecast.quorum().isEmpty());
             ToneStyle.paint(quorum, forecast.tone());
         }
     }

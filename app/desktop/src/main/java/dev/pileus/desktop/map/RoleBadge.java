@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberRole;
+import dev.pileus.desktop.theme.internal.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +34,7 @@ record RoleBadge(Kind kind, String role) {
     ///
     /// @param doubtfulLeader whether a leader's badge loses its colour
     Label label(String text, boolean doubtfulLeader) {
-        var label = new Label(text);
-        label.getStyleClass().add("badge");
+        var label = Widgets.label(text, "badge");
         if (kind != Kind.LEADER || !doubtfulLeader) {
             label.getStyleClass().add("badge-" + kind.name().toLowerCase(Locale.ROOT));
         }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -10,7 +11,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +46,8 @@ final class TrayCard extends VBox {
         home.getStyleClass().add("chip");
         state.getStyleClass().add("tray-state");
         progress.setMaxWidth(Double.MAX_VALUE);
-        var space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        var heading = new HBox(8, dot, name, badges, space, home);
-        heading.setAlignment(Pos.CENTER_LEFT);
+        var space = Widgets.gap();
+        var heading = Widgets.row(8, dot, name, badges, space, home);
         // Gives the instance row a fixed height, whether it shows one dot per instance or a summary
         // bar.
         dotsRow.getChildren().add(dots);
@@ -86,12 +84,10 @@ final class TrayCard extends VBox {
         boolean back = restarted && shown.answers() && busy.isEmpty();
         ToneStyle.paint(state, back ? Tone.OK : shown.presence().tone());
         pseudoClassStateChanged(SILENT, shown.isMissing());
-        progress.setVisible(busy.isPresent());
-        progress.setManaged(busy.isPresent());
+        Widgets.show(progress, busy.isPresent());
         progress.setProgress(busy.map(TrayProgress::share).orElse(0.0));
         var withDots = !low && busy.isEmpty() && !shown.dots().isEmpty();
-        dotsRow.setVisible(withDots);
-        dotsRow.setManaged(withDots);
+        Widgets.show(dotsRow, withDots);
         dots.show(shown.dots(), true);
         setAccessibleText(texts.accessible(shown));
     }

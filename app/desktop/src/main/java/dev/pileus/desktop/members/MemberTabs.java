@@ -7,7 +7,7 @@ import dev.pileus.desktop.figures.HostSection;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.status.States;
@@ -21,13 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import javafx.beans.property.SimpleStringProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Separator;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The inspector tabs of a member: its instances and its state.
@@ -73,18 +70,14 @@ public final class MemberTabs {
         var silent = States.silent(image).contains(member);
         var rows = new ArrayList<Node>();
         for (var instance : image.instancesOn(member)) {
-            var dot = new Region();
-            dot.getStyleClass().add("dot");
-            ToneStyle.paint(dot, States.tone(instance, silent));
+            var dot = Widgets.dot(States.tone(instance, silent));
             var link = new Hyperlink(InstanceKey.of(instance).title());
             link.setOnAction(_ ->
                     context.shell()
                             .selection()
                             .select(new Entity.Instance(instance.project(), instance.name())));
-            var state = new Label(messages.text(States.name(instance, silent)));
-            state.getStyleClass().add("quiet-text");
-            var row = new HBox(8, dot, link, state);
-            row.setAlignment(Pos.CENTER_LEFT);
+            var state = Widgets.label(messages.text(States.name(instance, silent)), "quiet-text");
+            var row = Widgets.row(8, dot, link, state);
             rows.add(row);
         }
         if (rows.isEmpty()) {

@@ -4,7 +4,7 @@ import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.clustersettings.SettingsEditor;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.placement.ScriptletExample;
 import dev.pileus.model.placement.ScriptletProblem;
 import dev.pileus.model.placement.TrialCase;
@@ -12,11 +12,9 @@ import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Messages;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
 import javafx.beans.property.ObjectProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -93,8 +91,7 @@ final class ScriptletPane {
         area.setId("placement-scriptlet");
         area.setAccessibleText(messages.text("placement.title"));
         area.setAccessibleHelp(messages.text("placement.keys"));
-        var hint = new Label(messages.text("placement.none"));
-        hint.getStyleClass().add("placement-note");
+        var hint = Widgets.label(messages.text("placement.none"), "placement-note");
         area.setPlaceholder(hint);
         var box = new StackPane(scroll);
         box.getStyleClass().add("scriptlet-box");
@@ -102,19 +99,15 @@ final class ScriptletPane {
         problem.getStyleClass().add("config-fault");
         problem.setWrapText(true);
         problem.setMinHeight(Region.USE_PREF_SIZE);
-        Form.show(false, problem);
+        Widgets.show(problem, false);
         var pane = new VBox(12, new VBox(6, header(), box, problem), trial.node());
         pane.setId("placement");
-        pane.getStylesheets()
-                .add(
-                        Objects.requireNonNull(getClass().getResource("/css/placement.css"))
-                                .toExternalForm());
+        pane.getStylesheets().add(Widgets.styleSheet("/css/placement.css"));
         return pane;
     }
 
     private Node header() {
-        var title = new Label(messages.text("placement.title"));
-        title.getStyleClass().add("settings-heading");
+        var title = Widgets.label(messages.text("placement.title"), "settings-heading");
         title.setLabelFor(area);
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
@@ -130,9 +123,7 @@ final class ScriptletPane {
             item.setOnAction(_ -> area.show(example.source()));
             examples.getItems().add(item);
         }
-        var header = new HBox(12, title, remove, examples);
-        header.setAlignment(Pos.CENTER_LEFT);
-        return header;
+        return Widgets.row(12, title, remove, examples);
     }
 
     private void typed(String text) {
@@ -155,7 +146,7 @@ final class ScriptletPane {
         int lines = Math.clamp(value.lines().count() + 1, FEWEST_LINES, MOST_LINES);
         scroll.setPrefHeight(lines * LINE_HEIGHT + PADDING);
         scroll.setMinHeight(Region.USE_PREF_SIZE);
-        Form.show(!value.isEmpty(), remove);
+        Widgets.show(remove, !value.isEmpty());
         pause.playFromStart();
     }
 
@@ -171,7 +162,7 @@ final class ScriptletPane {
         var found = checked.problem();
         area.mark(found.map(ScriptletProblem::line).orElse(0), "faulty");
         problem.setText(found.map(one -> messages.text(one.text())).orElse(""));
-        Form.show(found.isPresent(), problem);
+        Widgets.show(problem, found.isPresent());
         editor.refuse(ScriptletSetup.KEY, found.map(ScriptletProblem::text));
         trial.tryOut(Optional.of(source).filter(_ -> found.isEmpty()));
     }

@@ -4,7 +4,7 @@ import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.RemarkBox;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.placement.ScriptletTrial;
 import dev.pileus.model.placement.TrialCase;
 import dev.pileus.model.store.ClusterImage;
@@ -72,7 +72,7 @@ final class TrialPane {
         logPart = logPart();
         remarks.setId("placement-remarks");
         result = new VBox(12, remarks, table, logPart);
-        Form.show(false, result);
+        Widgets.show(result, false);
         trials =
                 new LatestTask<>(
                         context.tasks(),
@@ -94,8 +94,7 @@ final class TrialPane {
     }
 
     Node node() {
-        var label = new Label(messages.text("placement.try"));
-        label.getStyleClass().add("placement-note");
+        var label = Widgets.label(messages.text("placement.try"), "placement-note");
         label.setMinWidth(Region.USE_PREF_SIZE);
         label.setLabelFor(cases);
         cases.setId("placement-case");
@@ -106,8 +105,7 @@ final class TrialPane {
         note.setMaxWidth(Double.MAX_VALUE);
         note.setAlignment(Pos.CENTER_RIGHT);
         HBox.setHgrow(note, Priority.ALWAYS);
-        var row = new HBox(12, label, cases, note);
-        row.setAlignment(Pos.CENTER_LEFT);
+        var row = Widgets.row(12, label, cases, note);
         return new VBox(12, row, result);
     }
 
@@ -181,15 +179,14 @@ final class TrialPane {
             log.setText(lines);
         }
         log.setPrefRowCount(Math.min(trial.log().size(), 6));
-        Form.show(!trial.remarks().isEmpty(), remarks);
-        Form.show(!trial.log().isEmpty(), logPart);
-        Form.show(true, result);
+        Widgets.show(remarks, !trial.remarks().isEmpty());
+        Widgets.show(logPart, !trial.log().isEmpty());
+        Widgets.show(result, true);
         result.setDisable(false);
     }
 
     private VBox logPart() {
-        var title = new Label(messages.text("placement.log"));
-        title.getStyleClass().add("settings-name");
+        var title = Widgets.label(messages.text("placement.log"), "settings-name");
         title.setLabelFor(log);
         log.setId("placement-log");
         log.setEditable(false);

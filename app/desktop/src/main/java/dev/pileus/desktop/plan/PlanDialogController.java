@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
@@ -167,7 +168,7 @@ final class PlanDialogController {
         modes.setConverter(new OptionTitle(messages));
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
-        present(progressArea, false);
+        Widgets.show(progressArea, false);
         run.disableProperty()
                 .bind(
                         possible.not()
@@ -206,10 +207,10 @@ final class PlanDialogController {
                 .map(PlanRun::change)
                 .ifPresentOrElse(this::show, () -> planner.plan(option, cluster.getValue()));
 
-        present(modeRow, offers && offered.size() > 1);
-        present(run, offers);
-        present(save, execution.isEmpty());
-        present(progressArea, runs);
+        Widgets.show(modeRow, offers && offered.size() > 1);
+        Widgets.show(run, offers);
+        Widgets.show(save, execution.isEmpty());
+        Widgets.show(progressArea, runs);
         cancel.setText(messages.text(cancelTitle()));
         execution.ifPresent(this::showStatus);
     }
@@ -218,7 +219,7 @@ final class PlanDialogController {
         title.setText(messages.text("plan.computing"));
         run.setText("…");
         List.of(subtitle, verdicts, table, after, remarks, commandArea, acknowledgement, saved)
-                .forEach(node -> present(node, false));
+                .forEach(node -> Widgets.show(node, false));
     }
 
     private void showPlanned(PlannedChange change) {
@@ -253,24 +254,24 @@ final class PlanDialogController {
         }
         nothingLeft = false;
         shown = change;
-        present(saved, false);
+        Widgets.show(saved, false);
         host.shown(change);
         var sheet = change.sheet(messages);
         title.setText(sheet.title());
         subtitle.setText(sheet.subtitle());
-        present(subtitle, !sheet.subtitle().isEmpty());
+        Widgets.show(subtitle, !sheet.subtitle().isEmpty());
         verdicts.getChildren().setAll(drawn(sheet.verdicts()));
-        present(verdicts, !sheet.verdicts().isEmpty());
-        present(table, true);
+        Widgets.show(verdicts, !sheet.verdicts().isEmpty());
+        Widgets.show(table, true);
         rows.show(sheet);
         after.setText(sheet.after());
-        present(after, !sheet.after().isEmpty());
+        Widgets.show(after, !sheet.after().isEmpty());
         remarks.getChildren().setAll(drawn(sheet.remarks()));
-        present(remarks, !sheet.remarks().isEmpty());
+        Widgets.show(remarks, !sheet.remarks().isEmpty());
         allCommands = sheet.commands();
         commands.setText(
                 messages.text(Phrase.firstOf(allCommands.lines().toList(), MOST_LINES, "\n")));
-        present(commandArea, !sheet.commands().isEmpty());
+        Widgets.show(commandArea, !sheet.commands().isEmpty());
         copy.setText(messages.text("plan.copy"));
         showApproval(
                 host.productionQuestion()
@@ -288,7 +289,7 @@ final class PlanDialogController {
                         Phrase.of("plan.nothingLeft"),
                         Phrase.of("plan.nothingLeft.detail"));
         remarks.getChildren().setAll(drawn(List.of(remark)));
-        present(remarks, true);
+        Widgets.show(remarks, true);
         possible.set(false);
     }
 
@@ -301,7 +302,7 @@ final class PlanDialogController {
         boolean asks = approval.possible() && !approval.acknowledgement().isEmpty();
         acknowledgement.setText(approval.acknowledgement());
         acknowledgement.setSelected(false);
-        present(acknowledgement, asks);
+        Widgets.show(acknowledgement, asks);
         possible.set(approval.possible());
     }
 
@@ -349,10 +350,8 @@ final class PlanDialogController {
     }
 
     private Button button(FollowUp next) {
-        var button = new Button(messages.text(next.title()));
-        button.setId("plan-follow-up");
-        button.setOnAction(_ -> host.follow(next));
-        return button;
+        return Widgets.button(
+                "plan-follow-up", messages.text(next.title()), () -> host.follow(next));
     }
 
     @FXML
@@ -372,7 +371,7 @@ final class PlanDialogController {
                 modes.getValue(),
                 result -> {
                     saved.getChildren().setAll(drawn(List.of(result)));
-                    present(saved, true);
+                    Widgets.show(saved, true);
                 });
     }
 
@@ -385,11 +384,6 @@ final class PlanDialogController {
     @FXML
     void close() {
         host.goBack();
-    }
-
-    private static void present(Node node, boolean there) {
-        node.setVisible(there);
-        node.setManaged(there);
     }
 
     private static final class OptionTitle extends StringConverter<PlanOption> {

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.repair;
 
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.Diagnosis;
@@ -16,7 +16,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 
 /// Draws the results of the database diagnosis for each member.
 final class DatabaseFindings {
@@ -89,17 +88,13 @@ final class DatabaseFindings {
     private Node[] heads() {
         return HEADS.stream()
                 .map(name -> {
-                    var head = new Label(messages.text("repair.head." + name));
-                    head.getStyleClass().add("field-title");
-                    return head;
+                    return Widgets.label(messages.text("repair.head." + name), "field-title");
                 })
                 .toArray(Node[]::new);
     }
 
     private static void row(GridPane table, Tone tone, String name, String... cells) {
-        var dot = new Region();
-        dot.getStyleClass().add("dot");
-        ToneStyle.paint(dot, tone);
+        var dot = Widgets.dot(tone);
         var first = new Label(name, dot);
         first.setGraphicTextGap(8);
         table.addRow(

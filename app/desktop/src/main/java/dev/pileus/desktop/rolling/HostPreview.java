@@ -59,7 +59,7 @@ final class HostPreview {
                 new Form(messages, lifetime)
                         .code("rolling-own-destination", destination, RunWords.NOTHING)
                         .node();
-        lifetime.follow(way, now -> Form.show(now.equals(Optional.of(Way.SSH)), own));
+        lifetime.follow(way, now -> Widgets.show(own, now.equals(Optional.of(Way.SSH))));
         var script = new VBox(3);
         script.setId("rolling-preview");
         script.getStyleClass().add("command-box");

@@ -158,7 +158,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         }
         var note =
                 form().note(() -> new Form.Note(Tone.DANGER, new Phrase.Joined(" ", shown))).node();
-        Form.show(!silent.isEmpty(), note);
+        Widgets.show(note, !silent.isEmpty());
         return note;
     }
 
@@ -172,7 +172,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
 
     /// Makes a node visible only while the selected job matches `wanted`.
     private Node when(Predicate<Job> wanted, Node node) {
-        Runnable update = () -> Form.show(wanted.test(inputs.job()), node);
+        Runnable update = () -> Widgets.show(node, wanted.test(inputs.job()));
         lifetime.follow(inputs.kind, _ -> update.run());
         lifetime.follow(inputs.evacuate, _ -> update.run());
         return node;

@@ -2,13 +2,11 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,10 +18,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
 /// The small nodes that the pages of the rolling maintenance share.
@@ -35,8 +30,8 @@ final class RollingNodes {
     /// Adds the feature's style sheets to a node.
     static <P extends Parent> P styled(P node) {
         Stream.of("/css/plan.css", "/css/rolling.css")
-                .map(sheet -> Objects.requireNonNull(RollingNodes.class.getResource(sheet), sheet))
-                .forEach(sheet -> node.getStylesheets().add(sheet.toExternalForm()));
+                .map(Widgets::styleSheet)
+                .forEach(node.getStylesheets()::add);
         node.getStyleClass().add("rolling");
         return node;
     }
@@ -50,9 +45,7 @@ final class RollingNodes {
     }
 
     static Button link(String id, String text, Runnable action) {
-        var button = Widgets.button(id, text, action);
-        button.getStyleClass().add("link");
-        button.setMinWidth(Region.USE_PREF_SIZE);
+        var button = Widgets.link(id, text, action);
         button.setPrefHeight(LINK_HEIGHT);
         return button;
     }
@@ -68,18 +61,7 @@ final class RollingNodes {
         box.setId(id);
         box.getItems().setAll(offered);
         box.setMaxWidth(Double.MAX_VALUE);
-        box.setConverter(
-                new StringConverter<>() {
-                    @Override
-                    public String toString(@Nullable T value) {
-                        return value == null ? "" : title.apply(value);
-                    }
-
-                    @Override
-                    public T fromString(String text) {
-                        return chosen.get();
-                    }
-                });
+        Widgets.setTitles(box, title);
         box.valueProperty().bindBidirectional(chosen);
         lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
         return box;
@@ -88,11 +70,8 @@ final class RollingNodes {
     /// Wraps a node as a table column. Rows whose columns have the same widths line up at any total
     /// width.
     static HBox column(double width, Pos alignment, Node... content) {
-        var column = new HBox(10, content);
+        var column = Widgets.column(width, 10, content);
         column.setAlignment(alignment);
-        column.setMinWidth(0);
-        column.setPrefWidth(width);
-        HBox.setHgrow(column, Priority.ALWAYS);
         return column;
     }
 
@@ -104,14 +83,14 @@ final class RollingNodes {
         Slot(double spacing) {
             super(spacing);
             setMinHeight(USE_PREF_SIZE);
-            Form.show(false, this);
+            Widgets.show(this, false);
         }
 
         void show(Object value, Supplier<List<? extends Node>> nodes) {
             if (!value.equals(shown)) {
                 shown = value;
                 getChildren().setAll(nodes.get());
-                Form.show(!getChildren().isEmpty(), this);
+                Widgets.show(this, !getChildren().isEmpty());
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.StepsBar;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunSummary;
@@ -164,9 +163,9 @@ final class RollingPage {
         boolean board = run.isEmpty() || wantsVersions;
         runTab.setSelected(!board);
         versionTab.setSelected(board);
-        Form.show(run.isPresent(), tabs);
-        Form.show(run.isEmpty(), introduction);
-        Form.show(!board, runPane.node());
+        Widgets.show(tabs, run.isPresent());
+        Widgets.show(introduction, run.isEmpty());
+        Widgets.show(runPane.node(), !board);
         showSteps(run.map(RunSummary::new));
         showRemarks(run);
         run.ifPresent(runPane::show);
@@ -175,7 +174,7 @@ final class RollingPage {
     }
 
     private void showVersions(boolean wanted) {
-        Form.show(wanted, versions);
+        Widgets.show(versions, wanted);
         if (wanted && !showsVersions) {
             versions.ask();
         } else if (wanted) {

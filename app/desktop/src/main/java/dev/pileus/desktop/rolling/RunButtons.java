@@ -1,7 +1,6 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;
 import dev.pileus.model.rolling.report.RunSummary;
@@ -77,14 +76,16 @@ final class RunButtons {
         var status = run.map(RunState::status).orElse(Status.FINISHED);
         boolean driven = session.isDriving();
         boolean idle = run.map(RunState::hasEnded).orElse(true);
-        Form.show(driven || status == Status.INTERRUPTED, stop);
-        Form.show(
-                driven && run.filter(one -> !one.request().job().turnSteps().isEmpty()).isPresent(),
-                ask);
-        Form.show(status == Status.RUNNING, pause);
-        Form.show(status == Status.INTERRUPTED, resume);
-        Form.show(idle, start);
-        Form.show(status != Status.ELSEWHERE, row);
+        Widgets.show(stop, driven || status == Status.INTERRUPTED);
+        Widgets.show(
+                ask,
+                driven
+                        && run.filter(one -> !one.request().job().turnSteps().isEmpty())
+                                .isPresent());
+        Widgets.show(pause, status == Status.RUNNING);
+        Widgets.show(resume, status == Status.INTERRUPTED);
+        Widgets.show(start, idle);
+        Widgets.show(row, status != Status.ELSEWHERE);
         resume.setDisable(session.busy.get());
         start.setDisable(
                 !session.loaded.get()

@@ -5,7 +5,6 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;
@@ -141,7 +140,7 @@ final class RunPane {
 
     private void showOutput() {
         var member = table.selectedMember();
-        Form.show(member.isPresent(), output);
+        Widgets.show(output, member.isPresent());
         member.ifPresent(chosen -> {
             var lines = RunSummary.output(chosen);
             var text =

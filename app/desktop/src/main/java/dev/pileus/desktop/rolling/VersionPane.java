@@ -3,7 +3,6 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.VersionBoard;
 import dev.pileus.model.rolling.report.VersionTexts;
@@ -132,8 +131,8 @@ final class VersionPane extends VBox {
         if (!rows.equals(list.getItems())) {
             list.getItems().setAll(rows);
         }
-        Form.show(!rows.isEmpty(), head);
-        Form.show(!rows.isEmpty(), list);
+        Widgets.show(head, !rows.isEmpty());
+        Widgets.show(list, !rows.isEmpty());
     }
 
     private final class Line extends ListCell<VersionBoard.Row> {

@@ -3,6 +3,7 @@ package dev.pileus.desktop.schedules;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.schedules.SnapshotSettings;
@@ -12,9 +13,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 
 /// Describes an instance's snapshot schedule in words, with a button that edits it.
 public record ScheduleSummary(ClusterContext context, Entity.Instance instance) implements Content {
@@ -23,14 +22,12 @@ public record ScheduleSummary(ClusterContext context, Entity.Instance instance) 
         var settings =
                 context.cluster().image().map(image -> ScheduleActions.settings(instance, image));
         var form = new Form(messages, shown);
-        var edit = new Button(messages.text("schedule.edit"));
-        edit.setId("schedule-edit");
-        edit.setOnAction(_ -> context.shell().actions().run(ScheduleActions.OF_INSTANCE, instance));
-        form.node()
-                .getStylesheets()
-                .add(
-                        Objects.requireNonNull(Form.class.getResource("/css/wizard.css"))
-                                .toExternalForm());
+        var edit =
+                Widgets.button(
+                        "schedule-edit",
+                        messages.text("schedule.edit"),
+                        () -> context.shell().actions().run(ScheduleActions.OF_INSTANCE, instance));
+        form.node().getStylesheets().add(Widgets.styleSheet("/css/wizard.css"));
         return form.section(Phrase.of("schedule.heading"))
                 .note(
                         () ->

@@ -3,19 +3,18 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
 import java.util.Set;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 
 /// Builds the cluster picker's menu: the known clusters, and the actions that add another one.
 final class ClusterMenu {
@@ -68,18 +67,13 @@ final class ClusterMenu {
     private MenuItem item(ClusterEntry offered) {
         var open = shell.clusters().open().get().filter(now -> now.id().equals(offered.id()));
         var entry = open.orElse(offered);
-        var dot = new Region();
-        dot.getStyleClass().add("dot");
-        ToneStyle.paint(dot, entry.tone());
-        var name = new Label(entry.name());
-        name.getStyleClass().add("picker-name");
-        var detail = new Label(messages.text(entry.detail()));
-        detail.getStyleClass().add("picker-detail");
+        var dot = Widgets.dot(entry.tone());
+        var name = Widgets.label(entry.name(), "picker-name");
+        var detail = Widgets.label(messages.text(entry.detail()), "picker-detail");
         var line = line(dot, name, detail);
         offered.mark()
                 .ifPresent(mark -> {
-                    var pill = new Label(messages.text(mark.text()));
-                    pill.getStyleClass().add("pill");
+                    var pill = Widgets.label(messages.text(mark.text()), "pill");
                     ToneStyle.paint(pill, mark.tone());
                     line.getChildren().add(2, pill);
                 });
@@ -96,8 +90,7 @@ final class ClusterMenu {
     /// Puts the whole row into the item's graphic, since JavaFX would indent item texts by the
     /// width of the widest graphic.
     private static HBox line(Node... parts) {
-        var line = new HBox(8, parts);
-        line.setAlignment(Pos.CENTER_LEFT);
+        var line = Widgets.row(8, parts);
         line.getStyleClass().add("picker-line");
         return line;
     }

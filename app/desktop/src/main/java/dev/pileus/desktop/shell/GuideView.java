@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.GuidePage;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
@@ -61,8 +61,7 @@ final class GuideView extends VBox {
     private Node block(GuidePage.Block block) {
         return switch (block) {
             case GuidePage.Heading(var text) -> {
-                var heading = new Label(text);
-                heading.getStyleClass().add("empty-title");
+                var heading = Widgets.label(text, "empty-title");
                 yield heading;
             }
             case GuidePage.Paragraph paragraph -> flow(paragraph);

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,9 +46,11 @@ final class HelpDialog {
             var view = new GuideView(messages, files, () -> scroll.setVvalue(0));
             view.show(page);
             scroll.setContent(view);
-            var contents = new Button(messages.text("shell.help.contents"));
-            contents.setId("help-contents");
-            contents.setOnAction(_ -> view.show(GuideView.CONTENTS));
+            var contents =
+                    Widgets.button(
+                            "help-contents",
+                            messages.text("shell.help.contents"),
+                            () -> view.show(GuideView.CONTENTS));
             return card(shell, messages, "shell.help.guide", scroll, contents);
         };
     }
@@ -73,8 +76,7 @@ final class HelpDialog {
         }
         var grid = new GridPane(24, 8);
         effects.forEach((keys, titles) -> {
-            var name = new Label(keys);
-            name.getStyleClass().add("verdict-title");
+            var name = Widgets.label(keys, "verdict-title");
             name.setMinWidth(Label.USE_PREF_SIZE);
             grid.addRow(grid.getRowCount(), name, new Label(String.join(" · ", titles)));
         });
@@ -83,16 +85,17 @@ final class HelpDialog {
 
     private static Node card(
             Shell shell, Messages messages, String titleKey, ScrollPane scroll, Button... others) {
-        var title = new Label(messages.text(titleKey));
-        title.getStyleClass().add("dialog-title");
+        var title = Widgets.label(messages.text(titleKey), "dialog-title");
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("dialog-scroll");
         ShellWindow.DialogScroll.fit(scroll);
-        var close = new Button(messages.text("shell.problem.close"));
-        close.setId("help-close");
+        var close =
+                Widgets.button(
+                        "help-close",
+                        messages.text("shell.problem.close"),
+                        () -> shell.dialog().set(Optional.empty()));
         close.setCancelButton(true);
-        close.setOnAction(_ -> shell.dialog().set(Optional.empty()));
         var buttons = new HBox(12, others);
         buttons.getChildren().add(close);
         buttons.setAlignment(Pos.CENTER_RIGHT);

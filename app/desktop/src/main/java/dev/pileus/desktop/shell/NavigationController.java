@@ -3,6 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.Locale;
@@ -59,11 +60,9 @@ final class NavigationController {
         var name = new Label(messages.text(view.title()));
         name.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(name, Priority.ALWAYS);
-        var count = new Label();
-        count.getStyleClass().add("count");
+        var count = Widgets.label("", "count");
         count.setMinWidth(Label.USE_PREF_SIZE);
-        var silent = new Label();
-        silent.getStyleClass().addAll("pill", Tone.DANGER.styleClass());
+        var silent = Widgets.label("", "pill", Tone.DANGER.styleClass());
         silent.setMinWidth(Label.USE_PREF_SIZE);
         drawn.follow(view.badge(), badge -> show(badge, count, silent));
         var icon = Icons.of(view.icon());
@@ -91,8 +90,7 @@ final class NavigationController {
                         ? "…"
                         : badge.count() < 0 ? "" : messages.quantities().number(badge.count()));
         count.setAccessibleText(loading ? messages.text("shell.loading") : count.getText());
-        silent.setVisible(badge.silent() > 0);
-        silent.setManaged(badge.silent() > 0);
+        Widgets.show(silent, badge.silent() > 0);
         silent.setText(messages.text("shell.silent.brief", badge.silent()));
         silent.setAccessibleText(messages.text("shell.silent", badge.silent()));
         ToneStyle.paint(count, badge.tone());

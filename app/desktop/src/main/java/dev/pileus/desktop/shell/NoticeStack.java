@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -136,12 +136,10 @@ final class NoticeStack extends Region {
     }
 
     private Region bar(WindowNotice notice) {
-        var text = new Label(messages.text(ErrorTexts.reason(notice.text())));
-        text.setWrapText(true);
+        var text = Widgets.wrapped(messages.text(ErrorTexts.reason(notice.text())));
         text.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(text, Priority.ALWAYS);
-        var bar = new HBox(8, text);
-        bar.setAlignment(Pos.CENTER_LEFT);
+        var bar = Widgets.row(8, text);
         bar.getStyleClass().add("notice");
         ToneStyle.paint(bar, notice.tone());
         var request = new Label(ErrorTexts.request(notice.text()));

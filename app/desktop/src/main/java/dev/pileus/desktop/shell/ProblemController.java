@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.stream.Collectors;
 import javafx.fxml.FXML;
@@ -33,11 +34,9 @@ final class ProblemController {
         advice.setManaged(problem.advice().isPresent());
         for (int row = 0; row < problem.facts().size(); row++) {
             var fact = problem.facts().get(row);
-            var name = new Label(messages.text(fact.name()));
+            var name = Widgets.label(messages.text(fact.name()), "fact-name");
             name.setMinWidth(Label.USE_PREF_SIZE);
-            name.getStyleClass().add("fact-name");
-            var value = new Label(messages.text(fact.value()));
-            value.setWrapText(true);
+            var value = Widgets.wrapped(messages.text(fact.value()));
             facts.addRow(row, name, value);
         }
     }

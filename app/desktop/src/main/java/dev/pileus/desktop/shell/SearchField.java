@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -47,8 +48,7 @@ final class SearchField {
         hits.setFocusTraversable(false);
         hits.setCellFactory(_ -> new HitCell(this::run));
         hits.setPlaceholder(nothing);
-        hits.setVisible(false);
-        hits.setManaged(false);
+        Widgets.show(hits, false);
         layer.setPickOnBounds(false);
         layer.getChildren().add(hits);
         field.textProperty().addListener((_, _, _) -> find());

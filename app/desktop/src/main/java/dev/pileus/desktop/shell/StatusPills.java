@@ -1,6 +1,7 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -31,8 +32,7 @@ final class StatusPills {
     /// Adds a status label, or hides it if `pill` is empty. Labels that are added earlier are
     /// shortened first.
     void add(Labeled label, Optional<Pill> pill) {
-        label.setVisible(pill.isPresent());
-        label.setManaged(pill.isPresent());
+        Widgets.show(label, pill.isPresent());
         pill.ifPresent(present -> pills.put(label, present));
     }
 

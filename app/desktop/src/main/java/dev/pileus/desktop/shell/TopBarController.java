@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -125,8 +126,7 @@ final class TopBarController {
     /// Fills the project picker, which is visible only if there are several projects.
     private void offerProjects() {
         var offered = shell.projects().offered();
-        project.setVisible(offered.size() > 1);
-        project.setManaged(offered.size() > 1);
+        Widgets.show(project, offered.size() > 1);
         project.getItems()
                 .setAll(
                         Stream.concat(Stream.of(ProjectChoice.ALL), offered.stream())
@@ -163,8 +163,7 @@ final class TopBarController {
         double room = bar.getWidth() - FIXED_WIDTH - (project.isVisible() ? PROJECT_WIDTH : 0);
         boolean detailed = room - pills.fullWidth() >= DETAILS_WIDTH;
         for (var part : List.of(brandName, clusterDetail)) {
-            part.setVisible(detailed);
-            part.setManaged(detailed);
+            Widgets.show(part, detailed);
         }
         brand.setMinWidth(detailed ? BRAND_WIDTH : Region.USE_COMPUTED_SIZE);
         clusterName.setMinWidth(detailed ? Region.USE_PREF_SIZE : 0);
@@ -259,8 +258,7 @@ final class TopBarController {
                 shell.waits().isEmpty()
                         ? Optional.<Phrase>empty()
                         : Optional.of(shell.waits().getLast());
-        wait.setVisible(newest.isPresent());
-        wait.setManaged(newest.isPresent());
+        Widgets.show(wait, newest.isPresent());
         wait.setText(newest.map(messages::text).orElse(""));
     }
 

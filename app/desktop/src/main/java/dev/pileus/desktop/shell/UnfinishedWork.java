@@ -1,6 +1,7 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -124,11 +124,9 @@ public final class UnfinishedWork {
 
         @Override
         public Node open(Messages messages, Lifetime shown) {
-            var title = new Label(messages.text("shell.unfinished.title"));
-            title.getStyleClass().add("dialog-title");
+            var title = Widgets.label(messages.text("shell.unfinished.title"), "dialog-title");
             var lines = losses.stream().map(messages::text).distinct().toList();
-            var list = new Label(messages.text(Phrase.firstOf(lines, MOST_LISTED, "\n")));
-            list.setWrapText(true);
+            var list = Widgets.wrapped(messages.text(Phrase.firstOf(lines, MOST_LISTED, "\n")));
             list.setLineSpacing(6);
             var stay = button("unfinished-stay", messages.text("wizard.cancel"), () -> {});
             stay.setCancelButton(true);
@@ -143,13 +141,13 @@ public final class UnfinishedWork {
         }
 
         private Button button(String id, String text, Runnable action) {
-            var button = new Button(text);
-            button.setId(id);
-            button.setOnAction(_ -> {
-                dialog.set(covered.filter(below -> !below.hasEnded()));
-                action.run();
-            });
-            return button;
+            return Widgets.button(
+                    id,
+                    text,
+                    () -> {
+                        dialog.set(covered.filter(below -> !below.hasEnded()));
+                        action.run();
+                    });
         }
     }
 }

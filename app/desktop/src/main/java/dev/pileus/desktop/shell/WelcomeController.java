@@ -3,7 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
@@ -11,14 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import javafx.fxml.FXML;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -93,24 +90,20 @@ final class WelcomeController {
 
     private Node heading(ClusterEntry.Origin origin) {
         var heading =
-                new Label(messages.text("shell.origin." + origin.name().toLowerCase(Locale.ROOT)));
-        heading.getStyleClass().add("field-title");
+                Widgets.label(
+                        messages.text("shell.origin." + origin.name().toLowerCase(Locale.ROOT)),
+                        "field-title");
         heading.getStyleClass().add("welcome-heading");
         return heading;
     }
 
     private Node entry(ClusterEntry entry) {
-        var dot = new Region();
-        dot.getStyleClass().add("dot");
-        ToneStyle.paint(dot, entry.tone());
-        var name = new Label(entry.name());
-        name.getStyleClass().add("picker-name");
-        var detail = new Label(messages.text(entry.detail()));
-        detail.getStyleClass().add("picker-detail");
+        var dot = Widgets.dot(entry.tone());
+        var name = Widgets.label(entry.name(), "picker-name");
+        var detail = Widgets.label(messages.text(entry.detail()), "picker-detail");
         detail.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(detail, Priority.ALWAYS);
-        var line = new HBox(10, dot, name, detail, Icons.of(MaterialDesignC.CHEVRON_RIGHT));
-        line.setAlignment(Pos.CENTER_LEFT);
+        var line = Widgets.row(10, dot, name, detail, Icons.of(MaterialDesignC.CHEVRON_RIGHT));
         var button = new Button(null, line);
         button.setId("known-" + entry.name());
         button.getStyleClass().setAll("welcome-entry");

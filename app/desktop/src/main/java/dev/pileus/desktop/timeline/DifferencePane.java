@@ -3,13 +3,13 @@ package dev.pileus.desktop.timeline;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.timeline.SliderState.Shown;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.timeline.MapChange;
 import dev.pileus.model.timeline.MapDifference;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.layout.Priority;
@@ -21,8 +21,8 @@ import javafx.scene.layout.VBox;
 record DifferencePane(SliderState state) implements Content {
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
-        var title = label("timeline-title");
-        var note = label("timeline-note");
+        var title = Widgets.uncut("", "timeline-title");
+        var note = Widgets.uncut("", "timeline-note");
         var list = new ListView<MapChange>();
         list.setId("timeline-differences");
         list.setAccessibleText(messages.text("timeline.compare"));
@@ -54,14 +54,6 @@ record DifferencePane(SliderState state) implements Content {
         pane.getStyleClass().add("differences");
         pane.getStylesheets().add(SliderBar.styleSheet());
         return pane;
-    }
-
-    private static Label label(String styleClass) {
-        var label = new Label();
-        label.getStyleClass().add(styleClass);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        return label;
     }
 
     private static final class ChangeCell extends ListCell<MapChange> {

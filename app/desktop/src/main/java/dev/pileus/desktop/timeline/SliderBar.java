@@ -1,19 +1,17 @@
 package dev.pileus.desktop.timeline;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.timeline.SliderState.Range;
 import dev.pileus.desktop.timeline.SliderState.Shown;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
-import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -75,16 +73,15 @@ final class SliderBar extends VBox {
     }
 
     static String styleSheet() {
-        return Objects.requireNonNull(SliderBar.class.getResource("/css/timeline.css"))
-                .toExternalForm();
+        return Widgets.styleSheet("/css/timeline.css");
     }
 
     private HBox heading() {
-        var live = new Button(messages.text("timeline.live"));
-        live.setId("timeline-live");
+        var live =
+                Widgets.button(
+                        "timeline-live", messages.text("timeline.live"), () -> state.showLive());
         live.getStyleClass().add("accent");
         live.setMinWidth(USE_PREF_SIZE);
-        live.setOnAction(_ -> state.showLive());
         compare.setId("timeline-compare");
         compare.setMinWidth(USE_PREF_SIZE);
         compare.setOnAction(_ -> state.comparing.set(compare.isSelected()));
@@ -125,9 +122,9 @@ final class SliderBar extends VBox {
         }
         var fault = state.fault().getValue();
         var overview = state.overview().getValue().filter(_ -> fault.isEmpty());
-        present(track, overview.isPresent());
-        present(range, overview.isPresent());
-        present(note, overview.isEmpty());
+        Widgets.show(track, overview.isPresent());
+        Widgets.show(range, overview.isPresent());
+        Widgets.show(note, overview.isEmpty());
         note.setText(overview.isEmpty() ? messages.text(fault.orElse(idle.getValue())) : "");
         overview.ifPresent(track::show);
     }
@@ -136,7 +133,7 @@ final class SliderBar extends VBox {
         if (shown.isEmpty() && heading.isFocusWithin()) {
             track.requestFocus();
         }
-        present(heading, shown.isPresent());
+        Widgets.show(heading, shown.isPresent());
         track.setPrefHeight(shown.isPresent() ? SliderTrack.HIGH : SliderTrack.LOW);
         title.setText(shown.map(one -> new TimeScale(messages).title(one.at())).orElse(""));
         since.setText(
@@ -195,15 +192,9 @@ final class SliderBar extends VBox {
         moment.ifPresentOrElse(state::show, state::showLive);
     }
 
-    private static void present(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
-    }
-
     private static Label styled(String name) {
-        var label = new Label();
+        var label = Widgets.label("", name);
         label.setId(name);
-        label.getStyleClass().add(name);
         return label;
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.timeline;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.timeline.Overview;
@@ -192,8 +193,7 @@ final class SliderTrack extends Pane {
     }
 
     private Label label(String text, double top) {
-        var label = new Label(text);
-        label.getStyleClass().add("slider-label");
+        var label = Widgets.label(text, "slider-label");
         label.setManaged(false);
         label.setMouseTransparent(true);
         drawing.getChildren().add(label);
@@ -245,8 +245,7 @@ final class SliderTrack extends Pane {
     }
 
     private static Region part(String styleClass) {
-        var part = new Region();
-        part.getStyleClass().add(styleClass);
+        var part = Widgets.styled(new Region(), styleClass);
         part.setManaged(false);
         return part;
     }

@@ -7,7 +7,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -26,7 +26,6 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.collections.transformation.SortedList;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
@@ -83,8 +82,7 @@ final class PoolUsageGrid {
         table.setFixedCellSize(ROW_HEIGHT);
         table.getStyleClass().add("entity-table");
         table.getColumns().add(memberColumn());
-        var title = new Label(messages.text("views.storage.usage"));
-        title.getStyleClass().add("field-title");
+        var title = Widgets.label(messages.text("views.storage.usage"), "field-title");
         title.setLabelFor(table);
         node = new VBox(6, title, table);
         VBox.setVgrow(table, Priority.ALWAYS);
@@ -115,7 +113,7 @@ final class PoolUsageGrid {
                     .filter(row -> selected != null && row.member().equals(selected.member()))
                     .forEach(table.getSelectionModel()::select);
         }
-        Form.show(!wanted.isEmpty() && !names.isEmpty(), node);
+        Widgets.show(node, !wanted.isEmpty() && !names.isEmpty());
     }
 
     private TableColumn<Row, Row> memberColumn() {

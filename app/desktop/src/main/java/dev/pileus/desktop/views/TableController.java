@@ -5,6 +5,7 @@ import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
@@ -181,8 +182,7 @@ final class TableController<T> {
                         .filter(text -> !text.isBlank())
                         .collect(Collectors.joining(" "));
         caution.setText(warning);
-        caution.setVisible(!warning.isBlank());
-        caution.setManaged(!warning.isBlank());
+        Widgets.show(caution, !warning.isBlank());
     }
 
     /// Moves the focus from the filter to the table on Down or Esc; Esc also clears the filter.

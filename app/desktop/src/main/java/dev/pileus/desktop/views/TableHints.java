@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
@@ -9,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.layout.VBox;
 
@@ -39,7 +39,8 @@ final class TableHints {
         if (image.pending().contains(part)) {
             var wheel = new ProgressIndicator();
             wheel.setMaxSize(32, 32);
-            var page = new VBox(wheel, title(messages.text("views.reading")));
+            var page =
+                    new VBox(wheel, Widgets.wrapped(messages.text("views.reading"), "empty-title"));
             page.getStyleClass().add("empty");
             return page;
         }
@@ -89,18 +90,9 @@ final class TableHints {
     }
 
     private static VBox page(String title, String detail) {
-        var text = new Label(detail);
-        text.setWrapText(true);
-        text.getStyleClass().add("empty-detail");
-        var page = new VBox(title(title), text);
+        var text = Widgets.wrapped(detail, "empty-detail");
+        var page = new VBox(Widgets.wrapped(title, "empty-title"), text);
         page.getStyleClass().add("empty");
         return page;
-    }
-
-    private static Label title(String text) {
-        var title = new Label(text);
-        title.setWrapText(true);
-        title.getStyleClass().add("empty-title");
-        return title;
     }
 }

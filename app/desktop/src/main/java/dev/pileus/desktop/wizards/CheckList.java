@@ -1,12 +1,12 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -61,15 +61,12 @@ public final class CheckList {
         var list = new VBox(10);
         list.getStyleClass().add("checks");
         for (var check : checks) {
-            var text = new Label(messages.text(check.text()));
-            text.setWrapText(true);
+            var text = Widgets.wrapped(messages.text(check.text()));
             text.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(text, Priority.ALWAYS);
-            var detail = new Label(messages.text(check.detail()));
-            detail.getStyleClass().add("check-detail");
+            var detail = Widgets.label(messages.text(check.detail()), "check-detail");
             detail.setMinWidth(Label.USE_PREF_SIZE);
-            var line = new HBox(10, check.mark().draw(), text, detail);
-            line.setAlignment(Pos.CENTER_LEFT);
+            var line = Widgets.row(10, check.mark().draw(), text, detail);
             line.getStyleClass().addAll("check", check.mark().name().toLowerCase(Locale.ROOT));
             list.getChildren().add(line);
         }

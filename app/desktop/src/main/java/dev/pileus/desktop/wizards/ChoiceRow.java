@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.model.text.Messages;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ record ChoiceRow(Node buttons, Node contents) {
         buttons.forEach((choice, button) -> {
             var pressed = choice.value().equals(value);
             button.setSelected(pressed);
-            Form.show(pressed, choice.content().node());
+            Widgets.show(choice.content().node(), pressed);
         });
     }
 }

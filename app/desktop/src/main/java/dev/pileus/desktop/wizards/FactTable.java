@@ -1,5 +1,6 @@
 package dev.pileus.desktop.wizards;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -25,12 +26,10 @@ public final class FactTable {
         var grid = new GridPane();
         grid.getStyleClass().add("problem-facts");
         for (var fact : facts) {
-            var name = new Label(messages.text(fact.name()));
+            var name = Widgets.label(messages.text(fact.name()), "fact-name");
             name.setMinWidth(Label.USE_PREF_SIZE);
-            name.getStyleClass().add("fact-name");
             GridPane.setValignment(name, VPos.TOP);
-            var value = new Label(messages.text(fact.value()));
-            value.setWrapText(true);
+            var value = Widgets.wrapped(messages.text(fact.value()));
             if (fact.code()) {
                 value.getStyleClass().add("mono");
             }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -18,7 +19,6 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.TraversalDirection;
@@ -331,7 +331,7 @@ public final class Form {
                     ToneStyle.paint(label, now.tone());
                     var text = messages.text(now.text());
                     label.setText(text);
-                    show(!text.isEmpty(), label);
+                    Widgets.show(label, !text.isEmpty());
                 },
                 causes);
         return add(label);
@@ -346,7 +346,7 @@ public final class Form {
         follow(
                 () -> {
                     var node = content.get();
-                    show(node.isPresent(), place);
+                    Widgets.show(place, node.isPresent());
                     // Replaces the node only if it differs: adding the same node again would take
                     // its focus away.
                     if (!place.getChildren().equals(node.stream().toList())) {
@@ -359,10 +359,9 @@ public final class Form {
 
     /// Creates a label that shows a note as a coloured box, without adding it to a form.
     public static Node remark(Messages messages, Note note) {
-        var label = new Label(messages.text(note.text()));
-        label.setWrapText(true);
+        var label =
+                Widgets.wrapped(messages.text(note.text()), "verdict", note.tone().styleClass());
         label.setMaxWidth(Double.MAX_VALUE);
-        label.getStyleClass().addAll("verdict", note.tone().styleClass());
         return label;
     }
 
@@ -372,8 +371,7 @@ public final class Form {
         text.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(text, Priority.ALWAYS);
         var copy = CopyBox.button(messages, Phrase.of("wizard.copy"), command);
-        var line = new HBox(8, text, copy);
-        line.setAlignment(Pos.CENTER_LEFT);
+        var line = Widgets.row(8, text, copy);
         line.getStyleClass().addAll("command-box", "line");
         return add(line);
     }
@@ -406,10 +404,8 @@ public final class Form {
     }
 
     static Label label(String styleClass) {
-        var label = new Label();
-        label.setWrapText(true);
+        var label = Widgets.wrapped("", styleClass);
         label.setMaxWidth(Double.MAX_VALUE);
-        label.getStyleClass().add(styleClass);
         return label;
     }
 
@@ -418,11 +414,5 @@ public final class Form {
         for (var cause : causes) {
             lifetime.follow(cause, _ -> update.run());
         }
-    }
-
-    /// Shows a node, or takes it away without leaving a gap.
-    public static void show(boolean wanted, Node node) {
-        node.setVisible(wanted);
-        node.setManaged(wanted);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -47,10 +48,8 @@ public final class StepsBar extends HBox {
         boolean done = index < current;
         var mark = new StackPane(done ? Icons.of(MaterialDesignC.CHECK_BOLD) : number(index));
         mark.getStyleClass().add("step-mark");
-        var name = new Label(messages.text(names.get(index)));
-        name.getStyleClass().add("step-name");
-        var step = new HBox(8, mark, name);
-        step.setAlignment(Pos.CENTER_LEFT);
+        var name = Widgets.label(messages.text(names.get(index)), "step-name");
+        var step = Widgets.row(8, mark, name);
         step.getStyleClass()
                 .addAll("step", done ? "done" : index == current ? "current" : "to-come");
         return step;
@@ -61,8 +60,6 @@ public final class StepsBar extends HBox {
     }
 
     private static Node dash() {
-        var dash = new Region();
-        dash.getStyleClass().add("step-dash");
-        return dash;
+        return Widgets.styled(new Region(), "step-dash");
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.wizards;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
@@ -130,12 +131,12 @@ final class WizardController<P> {
         var waits = state.waiting().isPresent();
         steps.show(workflow.step(state.page()));
         page.setDisable(waits);
-        Form.show(waits, waiting);
+        Widgets.show(waiting, waits);
         waitingText.setText(state.waiting().map(messages::text).orElse(""));
         showError(state.error());
         back.setDisable(!workflow.canGoBack());
-        Form.show(workflow.hasPageBefore(), back);
-        Form.show(!waits || workflow.canStop(state.page()), cancel);
+        Widgets.show(back, workflow.hasPageBefore());
+        Widgets.show(cancel, !waits || workflow.canStop(state.page()));
         cancel.setText(messages.text(cancelTitle(waits, workflow.isEnd(state.page()))));
         if (!waits) {
             FxThread.later(() -> focus(state.page()));
@@ -147,7 +148,7 @@ final class WizardController<P> {
     }
 
     private void showExtra(Optional<WizardError.Remedy> wanted) {
-        Form.show(wanted.isPresent(), extra);
+        Widgets.show(extra, wanted.isPresent());
         wanted.ifPresent(button -> {
             extra.setText(messages.text(button.title()));
             extra.setOnAction(_ -> button.run().run());
@@ -158,11 +159,11 @@ final class WizardController<P> {
     private void showButtons() {
         showExtra(workflow.extra(workflow.page()));
         var text = workflow.nextTitle(workflow.page());
-        Form.show(text.isPresent(), next);
+        Widgets.show(next, text.isPresent());
         next.setText(text.map(messages::text).orElse(""));
         next.setDisable(!workflow.isReady());
         agreement.setText(workflow.question().map(messages::text).orElse(""));
-        Form.show(workflow.question().isPresent(), agreement);
+        Widgets.show(agreement, workflow.question().isPresent());
     }
 
     /// Focuses the first input of a new page, or else the Next button, since Enter presses the
@@ -225,18 +226,18 @@ final class WizardController<P> {
         page.getChildren().setAll(workflow.open(wanted, messages, pageLife));
         var more = workflow.openBeside(wanted, messages, pageLife);
         beside.setContent(more.orElse(null));
-        Form.show(more.isPresent(), beside);
+        Widgets.show(beside, more.isPresent());
         root.setPrefWidth(more.isPresent() || workflow.isWide(wanted) ? WIDE : NARROW);
         root.setMaxWidth(root.getPrefWidth());
     }
 
     private void showError(Optional<WizardError> met) {
-        Form.show(met.isPresent(), error);
+        Widgets.show(error, met.isPresent());
         met.ifPresent(what -> {
             headline.setText(messages.text(what.headline()));
             var told = messages.text(what.words());
             words.setText(shortened(told));
-            Form.show(!told.isEmpty(), words);
+            Widgets.show(words, !told.isEmpty());
             advice.setText(messages.text(what.advice()));
             what.remedy()
                     .ifPresent(help -> {
@@ -247,7 +248,7 @@ final class WizardController<P> {
                         }
                         remedy.setOnAction(_ -> help.run().run());
                     });
-            Form.show(what.remedy().isPresent(), remedy);
+            Widgets.show(remedy, what.remedy().isPresent());
         });
     }
 

@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.members.join.InvitationProgress.Life;
 import dev.pileus.desktop.members.join.JoinInputs.Way;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CheckList;
 import dev.pileus.desktop.wizards.CheckList.Check;
 import dev.pileus.desktop.wizards.CheckList.Mark;
@@ -30,7 +31,6 @@ import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 
 /// Draws the pages of the wizard that adds a member.
 final class JoinPages {
@@ -359,10 +359,12 @@ final class JoinPages {
         // Offers the link to the voter settings only after the server has joined: following it
         // closes the wizard, which would interrupt a join in progress.
         if (couldMore && arrived) {
-            var settings = new Button(messages.text("join.moreVoters.open"));
-            settings.setId("join-more-voters");
+            var settings =
+                    Widgets.button(
+                            "join-more-voters",
+                            messages.text("join.moreVoters.open"),
+                            () -> workflow.showDatabaseSettings());
             settings.getStyleClass().add("link");
-            settings.setOnAction(_ -> workflow.showDatabaseSettings());
             form.add(settings);
         }
         return form.node();

@@ -1,28 +1,44 @@
 package dev.pileus.desktop.theme.internal;
 
+import dev.pileus.model.text.Tone;
+import java.util.Objects;
+import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.util.StringConverter;
+import org.jspecify.annotations.Nullable;
 
 /// The small nodes that pages of several features share.
 public final class Widgets {
     private Widgets() {}
 
-    public static Label label(String text, String styleClass) {
-        var label = new Label(text);
-        label.getStyleClass().add(styleClass);
+    public static Label label(String text, String... styleClasses) {
+        return styled(new Label(text), styleClasses);
+    }
+
+    /// Creates a label that wraps.
+    public static Label wrapped(String text, String... styleClasses) {
+        var label = label(text, styleClasses);
+        label.setWrapText(true);
         return label;
     }
 
     /// Creates a label that wraps and is never cut off.
-    public static Label paragraph(String text, String styleClass) {
-        var label = label(text, styleClass);
-        label.setWrapText(true);
+    public static Label uncut(String text, String... styleClasses) {
+        var label = wrapped(text, styleClasses);
         label.setMinHeight(Region.USE_PREF_SIZE);
+        return label;
+    }
+
+    /// Creates a label that wraps, is never cut off and takes the full width.
+    public static Label paragraph(String text, String... styleClasses) {
+        var label = uncut(text, styleClasses);
         label.setMaxWidth(Double.MAX_VALUE);
         return label;
     }
@@ -36,6 +52,17 @@ public final class Widgets {
         return button;
     }
 
+    /// Creates a button that looks like a link and is never shortened.
+    public static Button link(String id, String text, Runnable action) {
+        var link = styled(button(id, text, action), "link");
+        link.setMinWidth(Region.USE_PREF_SIZE);
+        return link;
+    }
+
+    public static Region dot(Tone tone) {
+        return styled(new Region(), "dot", tone.styleClass());
+    }
+
     public static HBox row(double spacing, Node... nodes) {
         var row = new HBox(spacing, nodes);
         row.setAlignment(Pos.CENTER_LEFT);
@@ -46,5 +73,48 @@ public final class Widgets {
         var gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         return gap;
+    }
+
+    /// Wraps nodes as a table column. Rows whose columns have the same widths line up.
+    public static HBox column(double width, double spacing, Node... content) {
+        var column = row(spacing, content);
+        column.setMinWidth(0);
+        column.setPrefWidth(width);
+        HBox.setHgrow(column, Priority.ALWAYS);
+        return column;
+    }
+
+    /// Sets how a drop-down list that is not editable shows its values.
+    public static <T> void setTitles(ComboBox<T> box, Function<T, String> title) {
+        box.setConverter(
+                new StringConverter<>() {
+                    @Override
+                    public String toString(@Nullable T value) {
+                        return value == null ? "" : title.apply(value);
+                    }
+
+                    @Override
+                    public T fromString(String text) {
+                        return box.getValue();
+                    }
+                });
+    }
+
+    /// Shows a node, or takes it away without leaving a gap.
+    public static void show(Node node, boolean shown) {
+        node.setVisible(shown);
+        node.setManaged(shown);
+    }
+
+    /// Adds style classes to a node, and returns it.
+    public static <N extends Node> N styled(N node, String... styleClasses) {
+        node.getStyleClass().addAll(styleClasses);
+        return node;
+    }
+
+    /// Returns the URL of a style sheet such as `/css/plan.css`.
+    public static String styleSheet(String resource) {
+        return Objects.requireNonNull(Widgets.class.getResource(resource), resource)
+                .toExternalForm();
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 
 /// Draws the pages of the connect wizard.
@@ -113,9 +113,11 @@ final class ConnectPages {
                         .secret("connect-passphrase", inputs.passphrase)
                         .note(Phrase.of("connect.unlock.note"));
         if (page.connection().identity() instanceof IdentityChoice.Files) {
-            var own = new Button(messages.text("connect.fail.key.useOwn"));
-            own.setId("connect-use-own");
-            own.setOnAction(_ -> workflow.useOwnCertificate(page.connection()));
+            var own =
+                    Widgets.button(
+                            "connect-use-own",
+                            messages.text("connect.fail.key.useOwn"),
+                            () -> workflow.useOwnCertificate(page.connection()));
             form.add(new HBox(own));
         }
         return form.node();

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
@@ -14,7 +15,6 @@ import dev.pileus.trust.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /// Draws the pages on which the user checks the server's certificate.
@@ -32,9 +32,8 @@ final class FingerprintPages {
     }
 
     Node compare(ConnectPage.Compare page) {
-        var fingerprint = new Label(Form.grouped(page.fingerprint()));
+        var fingerprint = Widgets.label(Form.grouped(page.fingerprint()), "mono", "fingerprint");
         fingerprint.setId("connect-fingerprint");
-        fingerprint.getStyleClass().addAll("mono", "fingerprint");
         var facts =
                 FactTable.of(
                         messages,
@@ -101,11 +100,10 @@ final class FingerprintPages {
     }
 
     private static Node fingerprint(String id, Fingerprint fingerprint, String... styleClasses) {
-        var label = new Label(Form.grouped(fingerprint));
+        var label =
+                Widgets.wrapped(Form.grouped(fingerprint), "mono", "command-box", "fingerprint");
         label.setId(id);
-        label.setWrapText(true);
         label.setMaxWidth(Double.MAX_VALUE);
-        label.getStyleClass().addAll("mono", "command-box", "fingerprint");
         label.getStyleClass().addAll(styleClasses);
         return label;
     }

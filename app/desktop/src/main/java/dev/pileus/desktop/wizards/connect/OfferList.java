@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Found;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
 import dev.pileus.model.text.Messages;
@@ -12,9 +12,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -66,27 +63,23 @@ final class OfferList extends VBox {
             var problems = new VBox(4);
             problems.setId("connect-problems");
             problems.getStyleClass().addAll("verdict", "tone-caution");
-            faults.forEach(fault -> problems.getChildren().add(wrapped(messages.text(fault))));
+            faults.forEach(
+                    fault -> problems.getChildren().add(Widgets.wrapped(messages.text(fault))));
             getChildren().add(problems);
         }
     }
 
     private VBox nothing(boolean looked) {
         var title =
-                wrapped(messages.text(looked ? "connect.found.nothing" : "connect.found.looking"));
+                Widgets.wrapped(
+                        messages.text(looked ? "connect.found.nothing" : "connect.found.looking"));
         title.getStyleClass().add("empty-title");
-        var detail = wrapped(messages.text("connect.found.nothing.detail"));
+        var detail = Widgets.wrapped(messages.text("connect.found.nothing.detail"));
         detail.getStyleClass().add("quiet-text");
-        Form.show(looked, detail);
+        Widgets.show(detail, looked);
         var box = new VBox(title, detail);
         box.getStyleClass().add("nothing");
         return box;
-    }
-
-    private static Label wrapped(String text) {
-        var label = new Label(text);
-        label.setWrapText(true);
-        return label;
     }
 
     /// Shows a remote's name, product and certificate status, and its addresses below.
@@ -98,10 +91,8 @@ final class OfferList extends VBox {
         private final VBox lines;
 
         OfferCell() {
-            var gap = new Region();
-            HBox.setHgrow(gap, Priority.ALWAYS);
-            var first = new HBox(8, name, product, gap, knowledge);
-            first.setAlignment(Pos.CENTER_LEFT);
+            var gap = Widgets.gap();
+            var first = Widgets.row(8, name, product, gap, knowledge);
             lines = new VBox(3, first, where);
             lines.setAlignment(Pos.CENTER_LEFT);
             // Keeps the cell no wider than the list, so that a long list of addresses is truncated.
@@ -123,9 +114,7 @@ final class OfferList extends VBox {
         }
 
         private static Label label(String styleClass) {
-            var label = new Label();
-            label.getStyleClass().addAll(styleClass, "tone-neutral");
-            return label;
+            return Widgets.label("", styleClass, "tone-neutral");
         }
     }
 }

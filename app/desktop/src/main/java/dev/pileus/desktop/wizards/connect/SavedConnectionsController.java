@@ -2,7 +2,7 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXML;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -63,14 +62,14 @@ final class SavedConnectionsController {
     }
 
     private void show() {
-        Form.show(false, fault);
+        Widgets.show(fault, false);
         var connections = book.connections();
         entries.getChildren().clear();
         for (int index = 0; index < connections.size(); index++) {
             entries.getChildren().add(entry(index, connections.get(index)));
         }
         if (connections.isEmpty()) {
-            var empty = wrapped(messages.text("connect.book.empty"));
+            var empty = Widgets.wrapped(messages.text("connect.book.empty"));
             empty.getStyleClass().add("quiet-text");
             entries.getChildren().add(empty);
         }
@@ -90,9 +89,8 @@ final class SavedConnectionsController {
         rename.setId("connect-book-rename-" + index);
         var remove = removeButton(connection);
         remove.setId("connect-book-remove-" + index);
-        var line = new HBox(8, name, rename, remove);
-        line.setAlignment(Pos.CENTER_LEFT);
-        var where = wrapped(ConnectionNames.addressesOf(connection));
+        var line = Widgets.row(8, name, rename, remove);
+        var where = Widgets.wrapped(ConnectionNames.addressesOf(connection));
         where.getStyleClass().addAll("field-note", "mono");
         var entry = new VBox(line, where);
         entry.getStyleClass().add("book-entry");
@@ -146,14 +144,8 @@ final class SavedConnectionsController {
                 this::showFault);
     }
 
-    private static Label wrapped(String text) {
-        var label = new Label(text);
-        label.setWrapText(true);
-        return label;
-    }
-
     private void showFault(Throwable failed) {
         fault.setText(messages.text("connect.book.failed", String.valueOf(failed.getMessage())));
-        Form.show(true, fault);
+        Widgets.show(fault, true);
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
@@ -12,9 +13,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -101,10 +100,8 @@ final class TrustPage {
     /// Shows the client certificate, with a button that copies it for an administrator elsewhere.
     private Node ownCertificate(ConnectPage.Trust page) {
         var shown = page.refusal().shown();
-        var fingerprint = new Label(Form.grouped(shown.fingerprint()));
-        fingerprint.getStyleClass().addAll("mono", "fingerprint");
-        var file = new Label(page.certificate().toString());
-        file.getStyleClass().add("field-note");
+        var fingerprint = Widgets.label(Form.grouped(shown.fingerprint()), "mono", "fingerprint");
+        var file = Widgets.label(page.certificate().toString(), "field-note");
         file.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(file, Priority.ALWAYS);
         var copy =
@@ -112,8 +109,7 @@ final class TrustPage {
                         messages,
                         Phrase.of("connect.trust.copyCertificate"),
                         PemCertificates.text(shown.chain()));
-        var line = new HBox(8, file, copy);
-        line.setAlignment(Pos.CENTER_LEFT);
+        var line = Widgets.row(8, file, copy);
         var box = new VBox(8, fingerprint, line);
         box.getStyleClass().add("command-box");
         return box;
