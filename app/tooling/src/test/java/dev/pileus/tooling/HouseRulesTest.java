@@ -34,9 +34,13 @@ import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import java.io.FileDescriptor;
 import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -61,6 +65,11 @@ class HouseRulesTest {
                     .or(resideInAPackage("dev.pileus.desktop.."))
                     .or(resideInAPackage("dev.pileus.command.."))
                     .and(not(named("Capabilities").or(named("ServerRules"))));
+
+    /// The classes that must use the plumbing of `engine/base`.
+    private static final DescribedPredicate<JavaClass> ABOVE_BASE =
+            JavaClass.Predicates.resideOutsideOfPackages(
+                    "dev.pileus.base..", "dev.pileus.testkit..");
 
     /// Fails for a module that the POM of this one does not depend on.
     @ArchTest
@@ -343,6 +352,21 @@ class HouseRulesTest {
                             .because(
                                     "conditions are awaited; the time between tries has two doors"));
 
+    /// The exceptions change a device or an open file in place.
+    @ArchTest
+    static final ArchRule oneDurableWrite =
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("OsdDisk|DiskClaims|TornTail|SftpSession")))
+                    .should()
+                    .accessTargetWhere(
+                            member(FileChannel.class, "force")
+                                    .or(member(AsynchronousFileChannel.class, "force"))
+                                    .or(member(FileDescriptor.class, "sync"))
+                                    .or(member(StandardCopyOption.class, "ATOMIC_MOVE")))
+                    .because(
+                            "DurableFiles knows what to sync, in which order, and on which systems");
+
     private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
         return DescribedPredicate.describe(
                 owner.getSimpleName() + "." + names,
@@ -351,10 +375,9 @@ class HouseRulesTest {
                                 && access.getName().matches(names));
     }
 
-    private static DescribedPredicate<JavaClass> named(String name) {
+    private static DescribedPredicate<JavaClass> named(String names) {
         return DescribedPredicate.describe(
-                "are " + name,
-                type -> type.getSimpleName().equals(name) || type.getName().contains(name + "$"));
+                "are " + names, type -> type.getName().matches(".*[.$](" + names + ")(\\$.*)?"));
     }
 
     private static ArchCondition<JavaClass> liveInANullMarkedPackage() {

@@ -3,13 +3,13 @@ package dev.pileus.client;
 import dev.pileus.api.NewBackup;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -163,7 +163,7 @@ public final class BackupCalls {
                             file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
             try {
                 fetch(backups, options, partial, progress);
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.publish(partial, file);
             } finally {
                 Files.deleteIfExists(partial);
             }
@@ -201,7 +201,6 @@ public final class BackupCalls {
                             backups.request("GET", name, "export"));
             try (var output = new FileOutputStream(partial.toFile())) {
                 download.fetchSized(output, total -> done -> progress.downloading(done, total));
-                output.getFD().sync();
             }
         } finally {
             discard(backups, name, packed ? Optional.empty() : Optional.of(operation));

@@ -1,6 +1,7 @@
 package dev.pileus.model.exports;
 
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.ServerApi;
@@ -15,7 +16,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -139,10 +139,11 @@ public record ExportPlan(
         try {
             ArchiveTransfer.onServer(() -> download(server, complete, new Reporter(file, share)));
             if (replaces) {
-                Files.move(complete, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.rename(complete, file);
             } else {
                 Files.move(complete, file);
             }
+            DurableFiles.syncName(file);
         } catch (UncheckedIOException local) {
             throw Objects.requireNonNull(local.getCause());
         } finally {

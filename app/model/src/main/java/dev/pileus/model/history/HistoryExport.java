@@ -1,6 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.internal.WorkEntries;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class HistoryExport {
             try (var out = Files.newBufferedWriter(draft)) {
                 count = write(format, Long.MAX_VALUE, out);
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.publish(draft, file);
             return count;
         } finally {
             Files.deleteIfExists(draft);

@@ -1,15 +1,13 @@
 package dev.pileus.cloud.ceph;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
-import dev.pileus.trust.files.AtomicFile;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -105,13 +103,12 @@ final class CephFiles {
         if (read(file).filter(text::equals).isPresent()) {
             return false;
         }
-        var directory = file.resolveSibling(".").normalize();
+
         change(
                 file,
                 () -> {
-                    Files.createDirectories(directory);
-                    AtomicFile.writeBeside(file, text, permissions);
-                    sync(directory);
+                    Files.createDirectories(DurableFiles.directory(file));
+                    DurableFiles.write(file, text, permissions);
                 });
         return true;
     }
@@ -128,20 +125,9 @@ final class CephFiles {
         change(
                 to,
                 () -> {
-                    try (var tree = Files.walk(from)) {
-                        for (var path : tree.filter(one -> !Files.isSymbolicLink(one)).toList()) {
-                            sync(path);
-                        }
-                    }
-                    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-                    sync(to.resolveSibling("."));
+                    DurableFiles.syncTree(from);
+                    DurableFiles.replace(from, to);
                 });
-    }
-
-    static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     static void change(Path path, Change change) {

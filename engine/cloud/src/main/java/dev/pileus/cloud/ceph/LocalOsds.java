@@ -1,5 +1,6 @@
 package dev.pileus.cloud.ceph;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.os.Programs;
@@ -161,7 +162,7 @@ final class LocalOsds {
             link(block, files.osdNode(record.uuid()));
         }
         units.handOver(directory);
-        CephFiles.change(directory, () -> CephFiles.sync(directory));
+        CephFiles.change(directory, () -> DurableFiles.sync(directory));
         ceph.run("osd", "crush", "reweight", name, String.format(Locale.ROOT, "%.5f", size / TIB));
         record.asFormatted().save(files);
         return id;

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.session;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.wire.FrameChannel;
@@ -11,7 +12,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -102,7 +102,7 @@ final class ServiceSocket implements AutoCloseable {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         listener.bind(UnixDomainSocketAddress.of(draft));
         Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
-        Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(draft, path);
         Files.delete(folder);
     }
 

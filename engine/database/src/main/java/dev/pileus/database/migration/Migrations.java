@@ -1,16 +1,14 @@
 package dev.pileus.database.migration;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.WriteOutcome;
 import dev.pileus.database.sqlite.SqliteFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -97,10 +95,7 @@ public final class Migrations {
         try {
             Files.deleteIfExists(partial);
             file.backup(partial);
-            try (var channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(partial, target);
         } catch (IOException e) {
             throw new DatabaseException(
                     "cannot back up the database to %s: %s".formatted(target, e.getMessage()), e);

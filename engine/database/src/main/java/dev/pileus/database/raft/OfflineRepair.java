@@ -1,9 +1,9 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.DatabaseFolder.FolderLock;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import dev.pileus.database.raft.ratis.TornTail;
 import dev.pileus.database.raft.ratis.VoteResponder;
 import dev.pileus.database.sqlite.SqliteFile;
@@ -224,7 +224,7 @@ public final class OfflineRepair implements AutoCloseable {
                 }
             }
         }
-        SyncedFiles.syncTree(to);
+        DurableFiles.syncTree(to);
     }
 
     /// A position in the Raft log, ordered by term and then by index.

@@ -1,7 +1,7 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -111,7 +111,7 @@ final class RaftFiles {
         var file = group.resolve("current").resolve(configurationFile.getFileName());
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.write(fresh, entry.toByteArray());
-        SyncedFiles.replace(fresh, file);
+        DurableFiles.replace(fresh, file);
     }
 
     private static Iterable<LogSegmentPath> segments(Stream<Path> files) {

@@ -1,5 +1,6 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
@@ -9,7 +10,6 @@ import dev.pileus.database.migration.Migrations;
 import dev.pileus.database.migration.Migrations.Migration;
 import dev.pileus.database.raft.codec.Entry;
 import dev.pileus.database.raft.codec.EntryCodec;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import dev.pileus.database.sqlite.SqliteFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -181,7 +181,7 @@ final class Replica implements AutoCloseable {
             file.close();
             Files.deleteIfExists(path.resolveSibling(FILE + "-wal"));
             Files.deleteIfExists(path.resolveSibling(FILE + "-shm"));
-            SyncedFiles.replace(copy, path);
+            DurableFiles.replace(copy, path);
             file = SqliteFile.open(path);
             proposers = file.read(Proposers::read);
             position = position(file);

@@ -1,7 +1,7 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -77,7 +77,7 @@ record ReplicaIdentity(
         var fresh = folder.resolve(FILE + ".new");
         try {
             Files.write(fresh, lines);
-            SyncedFiles.replace(fresh, file);
+            DurableFiles.replace(fresh, file);
         } catch (IOException e) {
             throw new DatabaseException("cannot write " + file + ": " + e.getMessage(), e);
         }

@@ -1,7 +1,7 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class Snapshots {
         var arrived = arrivals;
         try {
             if (arrived != null && arrived.isDirectory()) {
-                SyncedFiles.syncTree(arrived.toPath());
+                DurableFiles.syncTree(arrived.toPath());
             }
         } catch (IOException e) {
             // Only logs the error: the sync is repeated after the snapshot has been moved into
@@ -89,7 +89,7 @@ final class Snapshots {
         if (sent == null) {
             throw new IOException("the snapshot that was sent is not in its folder");
         }
-        SyncedFiles.syncTree(sent.getFile().getPath().resolveSibling(""));
+        DurableFiles.syncTree(sent.getFile().getPath().resolveSibling(""));
         replica.restore(sent.getFile().getPath());
         latest = sent;
         paused = false;
@@ -128,6 +128,6 @@ final class Snapshots {
         var unfinished = file.resolveSibling("unfinished-copy");
         Files.deleteIfExists(unfinished);
         replica.backup(unfinished);
-        SyncedFiles.replace(unfinished, file);
+        DurableFiles.replace(unfinished, file);
     }
 }

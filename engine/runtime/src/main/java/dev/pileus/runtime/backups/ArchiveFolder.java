@@ -1,6 +1,7 @@
 package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.backups.Archives;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,11 +104,9 @@ public final class ArchiveFolder implements Archives {
         try {
             try (var output = new SparingOutput(created().resolve(file))) {
                 content.writeTo(output);
-                output.getFD().sync();
             }
-            try (var directory = FileChannel.open(folder)) {
-                directory.force(true);
-            }
+            DurableFiles.sync(folder.resolve(file));
+            DurableFiles.sync(folder);
         } catch (IOException e) {
             throw unstored(e);
         }

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.guest;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
@@ -84,8 +84,7 @@ public final class GuestSockets implements AutoCloseable {
             listener.bind(UnixDomainSocketAddress.of(staged));
             Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rw-------"));
             Files.setAttribute(staged, OWNER, owner);
-            Files.move(
-                    staged, folder.resolve(handle).resolve(SOCKET), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(staged, folder.resolve(handle).resolve(SOCKET));
         } catch (IOException e) {
             listener.close();
             throw e;

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageFiles.ImageFile;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -140,7 +140,7 @@ public final class ImageFolder implements ImageFiles {
 
     private static void move(Path from, Path to) throws IOException {
         Files.setPosixFilePermissions(from, PosixFilePermissions.fromString("rw-------"));
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.replace(from, to);
     }
 
     @Override

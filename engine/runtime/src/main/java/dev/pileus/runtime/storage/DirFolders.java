@@ -1,12 +1,12 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
 import java.io.IOException;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -126,9 +126,8 @@ public final class DirFolders implements RootFolders {
     /// Syncs a directory's entries to disk after a rename. A failure is only logged, since the
     /// rename has happened and callers must not treat it as failed.
     private static void syncEntries(Path directory) {
-        // Uses an asynchronous channel, since an interrupt would close a FileChannel.
-        try (var channel = AsynchronousFileChannel.open(directory)) {
-            channel.force(true);
+        try {
+            DurableFiles.sync(directory);
         } catch (IOException e) {
             LOG.warn("Cannot sync {}", directory, e);
         }

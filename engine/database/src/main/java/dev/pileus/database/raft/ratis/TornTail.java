@@ -1,6 +1,6 @@
 package dev.pileus.database.raft.ratis;
 
-import dev.pileus.database.raft.disk.SyncedFiles;
+import dev.pileus.base.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -134,7 +134,7 @@ public final class TornTail {
             if (!Files.exists(copy)) {
                 var fresh = copies.resolve("torn.new");
                 Files.deleteIfExists(fresh);
-                SyncedFiles.replace(Files.copy(segment, fresh), copy);
+                DurableFiles.replace(Files.copy(segment, fresh), copy);
                 return copy;
             }
         }

@@ -1,7 +1,7 @@
 package dev.pileus.database.raft.ratis;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.database.raft.disk.SyncedFiles;
 import dev.pileus.database.raft.wire.RequestKind;
 import dev.pileus.database.raft.wire.WireException;
 import java.io.IOException;
@@ -213,7 +213,7 @@ public final class VoteResponder {
     private void keep(Vote vote) throws IOException {
         var fresh = folder.resolve(FILE + ".new");
         Files.writeString(fresh, vote.term() + " " + vote.candidate() + "\n");
-        SyncedFiles.replace(fresh, folder.resolve(FILE));
+        DurableFiles.replace(fresh, folder.resolve(FILE));
         given = Optional.of(vote);
     }
 

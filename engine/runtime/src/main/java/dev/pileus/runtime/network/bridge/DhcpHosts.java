@@ -1,11 +1,11 @@
 package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
@@ -162,6 +162,6 @@ final class DhcpHosts {
     private void write(String name, List<String> lines) throws IOException {
         var draft = Files.write(folder.resolve(name + ".new"), lines);
         Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(draft, folder.resolve(name));
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
@@ -12,7 +13,6 @@ import dev.pileus.runtime.network.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
@@ -232,7 +232,7 @@ final class FanBridges implements FanDriver {
             // it as another user.
             var draft = Files.writeString(folder.path().resolve(HOSTS + ".new"), text);
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(draft, folder.path().resolve(HOSTS), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(draft, folder.path().resolve(HOSTS));
             new AddressServer(host, folder.path(), network.name()).reload();
         } catch (IOException e) {
             throw host.problem("cannot write the names of other members: " + e.getMessage());

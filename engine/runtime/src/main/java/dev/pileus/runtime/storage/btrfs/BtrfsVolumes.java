@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.btrfs;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
@@ -13,11 +14,9 @@ import dev.pileus.runtime.storage.TarStreams;
 import dev.pileus.runtime.storage.dir.DirVolumes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -141,11 +140,7 @@ final class BtrfsVolumes extends DirVolumes {
 
     @Override
     public void renameSnapshot(VolumeName volume, String from, String to) {
-        // Uses ATOMIC_MOVE, without which Java refuses to move a read-only directory.
-        attempt(
-                "move",
-                path(volume, from),
-                old -> Files.move(old, path(volume, to), StandardCopyOption.ATOMIC_MOVE));
+        attempt("move", path(volume, from), old -> DurableFiles.rename(old, path(volume, to)));
         syncName(path(volume, to));
     }
 
@@ -163,14 +158,7 @@ final class BtrfsVolumes extends DirVolumes {
     }
 
     private static void syncName(Path path) {
-        attempt(
-                "move",
-                Objects.requireNonNull(path.getParent()),
-                parent -> {
-                    try (var directory = FileChannel.open(parent)) {
-                        directory.force(true);
-                    }
-                });
+        attempt("move", Objects.requireNonNull(path.getParent()), DurableFiles::sync);
     }
 
     @Override

@@ -1,0 +1,64 @@
+package dev.pileus.base.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DurableFilesTest {
+    @TempDir Path folder;
+
+    @Test
+    void replacesTextAndPermissions() throws IOException {
+        var file = Files.writeString(folder.resolve("a"), "old and long");
+        DurableFiles.write(file, "日本", "r--r-----");
+        assertThat(Files.readString(file)).isEqualTo("日本");
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("r--r-----"));
+        assertThat(folder.toFile().list()).containsExactly("a");
+    }
+
+    @Test
+    void leavesNoDraftAfterAFailure() throws IOException {
+        var taken = Files.createDirectory(folder.resolve("a"));
+        assertThatThrownBy(() -> DurableFiles.write(taken, "", "rw-------"))
+                .isInstanceOf(IOException.class);
+        assertThat(folder.toFile().list()).containsExactly("a");
+    }
+
+    @Test
+    void completesOnAnInterruptedThread() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            DurableFiles.write(folder.resolve("a"), "new", "rw-------");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(folder.resolve("a")).hasContent("new");
+    }
+
+    @Test
+    void movesATreeWithADanglingLink() throws IOException {
+        var draft = Files.createDirectory(folder.resolve("draft"));
+        Files.createSymbolicLink(draft.resolve("link"), Path.of("missing"));
+        DurableFiles.syncTree(draft);
+        DurableFiles.replace(draft, folder.resolve("done"));
+        assertThat(folder.resolve("done/link")).isSymbolicLink();
+    }
+
+    /// Like Windows, a zip file system has no POSIX permissions and cannot open a directory.
+    @Test
+    void opensNoDirectoryWithoutPosix() throws IOException {
+        try (var zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", true))) {
+            DurableFiles.replace(Files.createDirectory(zip.getPath("a")), zip.getPath("b"));
+            assertThat(zip.getPath("b")).isDirectory();
+        }
+    }
+}
