@@ -29,6 +29,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
+import dev.pileus.client.Pause;
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.theme.Icons;
@@ -41,11 +42,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javax.net.ssl.KeyManager;
@@ -334,23 +335,19 @@ class HouseRulesTest {
                     .should(liveInANullMarkedPackage())
                     .because("only then does NullAway guard them");
 
+    /// The exceptions pace their work, and end it with an `InterruptedException`.
     @ArchTest
     static final ArchRule nothingSleeps =
-            freeze(
-                    noClasses()
-                            .that(resideInAPackage("dev.pileus.."))
-                            .and()
-                            .resideOutsideOfPackage("dev.pileus.testkit..")
-                            .and(not(named("Pause")))
-                            .and(not(named("Repeater")))
-                            .should()
-                            .callMethod(Thread.class, "sleep", long.class)
-                            .orShould()
-                            .callMethod(Thread.class, "sleep", Duration.class)
-                            .orShould()
-                            .callMethod(TimeUnit.class, "sleep", long.class)
-                            .because(
-                                    "conditions are awaited; the time between tries has two doors"));
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("Repeater|InstanceSupervisor|HostProcess")))
+                    .should()
+                    .accessTargetWhere(
+                            member(Thread.class, "sleep")
+                                    .or(member(TimeUnit.class, "sleep"))
+                                    .or(member(LockSupport.class, "parkNanos|parkUntil"))
+                                    .or(member(Pause.class, "of")))
+                    .because("events are awaited, and Retry polls where there are none");
 
     /// The exceptions change a device or an open file in place.
     @ArchTest

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
@@ -132,13 +133,13 @@ public final class LargeCluster {
     }
 
     /// Waits until the JIT compilers are idle, as they would take a CPU from the console.
-    private static void awaitIdle() throws InterruptedException {
+    private static void awaitIdle() {
         Duration before;
         do {
             before = processorTime();
             // Samples the CPU time over an interval, since the JVM has no event for the JIT
             // compilers becoming idle.
-            Thread.sleep(Duration.ofMillis(300));
+            Retry.pause(Duration.ofMillis(300));
         } while (processorTime().minus(before).toMillis() > 10);
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.bench;
 
 import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.DebianTarball;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 
 /// Measures the downtime of a Debian container while it is moved back and forth between two
 /// members' btrfs pools. Compares the Pileus engine with both methods of Incus: stop, move and
@@ -176,9 +176,7 @@ record MoveDowntime(Results results, PrintWriter out) {
 
     /// Waits for a process to end, and returns the host's uptime at that moment, in ticks of 10 ms.
     private static long ticksAtEnd(Path process) {
-        while (Files.exists(process)) {
-            LockSupport.parkNanos(POLL.toNanos());
-        }
+        Retry.every(POLL).uninterruptibly().until(() -> !Files.exists(process));
         return Long.parseLong(read(Path.of("/proc/uptime")).split(" ", 2)[0].replace(".", ""));
     }
 

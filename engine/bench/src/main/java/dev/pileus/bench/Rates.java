@@ -2,6 +2,7 @@ package dev.pileus.bench;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.bench.Results.Unit;
 import dev.pileus.client.ClientSettings;
@@ -20,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /// Measures request rates of three members right after they have formed a cluster, and then their
 /// idle CPU use. Writes and reads each get a new cluster, and only one cluster runs at a time.
@@ -107,10 +107,10 @@ record Rates(Results results, PrintWriter out, Duration period) {
     }
 
     private void idle(String title, RealCluster cluster) {
-        LockSupport.parkNanos(period.dividedBy(6).toNanos());
+        Retry.pause(period.dividedBy(6));
         var before = processorSeconds(cluster);
         var began = System.nanoTime();
-        LockSupport.parkNanos(period.dividedBy(2).toNanos());
+        Retry.pause(period.dividedBy(2));
         var used = (processorSeconds(cluster) - before) / MEMBERS;
         results.add(IDLE, title, Unit.PERCENT, 100 * used / ((System.nanoTime() - began) / 1e9));
     }

@@ -1,6 +1,8 @@
 package dev.pileus.bench;
 
 import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.bench.Results.Unit;
 import dev.pileus.client.ClientSettings;
@@ -11,7 +13,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToDoubleFunction;
 
@@ -54,7 +55,7 @@ record Starts(Results results, PrintWriter out) {
             cluster.startNewcomer("late");
             results.add("a member answers", product.title(), since(began));
             cluster.stopDaemon("late");
-            LockSupport.parkNanos(SETTLING.toNanos());
+            Retry.pause(SETTLING);
             results.add(
                     "memory of a member",
                     product.title(),
@@ -77,9 +78,9 @@ record Starts(Results results, PrintWriter out) {
     private static double perSecond(
             RealCluster cluster, PeerMember member, ObjIntConsumer<ServerClient> work) {
         try (var client = ServerClient.open(ClientSettings.unix(cluster.socket(member.name())))) {
-            var end = System.nanoTime() + ASKING.toNanos();
+            var end = Deadline.in(ASKING);
             var count = 0;
-            while (System.nanoTime() < end) {
+            while (!end.passed()) {
                 work.accept(client, count++);
             }
             return (double) count / ASKING.toSeconds();

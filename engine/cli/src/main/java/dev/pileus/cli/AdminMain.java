@@ -1,6 +1,7 @@
 package dev.pileus.cli;
 
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.base.MemberOption;
@@ -12,7 +13,6 @@ import dev.pileus.cli.sandbox.SandboxCommand;
 import dev.pileus.cli.sql.SqlCommand;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.cloud.CloudException;
 import java.io.PrintWriter;
@@ -85,7 +85,6 @@ public final class AdminMain {
             description = "Stops a member's instances and its daemon, and waits for the end.",
             mixinStandardHelpOptions = true)
     public static final class ShutdownCommand implements Runnable {
-        private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
         @Mixin private final MemberOption directory = new MemberOption();
 
@@ -112,14 +111,8 @@ public final class AdminMain {
         }
 
         private void awaitEnd() {
-            var limit = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-            while (DaemonLock.isHeld(directory.path())) {
-                if (timeout > 0 && System.nanoTime() > limit) {
-                    throw new CommandException("the daemon has not ended after " + timeout + " s");
-                }
-                if (!Pause.of(POLL_INTERVAL)) {
-                    throw new CommandException("interrupted");
-                }
+            if (!polling(timeout).until(() -> !DaemonLock.isHeld(directory.path()))) {
+                throw new CommandException("the daemon has not ended after " + timeout + " s");
             }
         }
     }
@@ -130,7 +123,6 @@ public final class AdminMain {
             description = "Waits until the daemon of a member has started.",
             mixinStandardHelpOptions = true)
     public static final class WaitreadyCommand implements Runnable {
-        private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
         @Mixin private final MemberOption directory = new MemberOption();
 
@@ -153,18 +145,12 @@ public final class AdminMain {
 
         @Override
         public void run() {
-            var limit = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-            while (!isReady()) {
-                if (timeout > 0 && System.nanoTime() > limit) {
-                    throw new CommandException(
-                            refusal.isEmpty()
-                                    ? "no daemon answers in %s after %d s"
-                                            .formatted(directory.path(), timeout)
-                                    : "not ready after %d s: %s".formatted(timeout, refusal));
-                }
-                if (!Pause.of(RETRY_DELAY)) {
-                    throw new CommandException("interrupted");
-                }
+            if (!polling(timeout).until(this::isReady)) {
+                throw new CommandException(
+                        refusal.isEmpty()
+                                ? "no daemon answers in %s after %d s"
+                                        .formatted(directory.path(), timeout)
+                                : "not ready after %d s: %s".formatted(timeout, refusal));
             }
         }
 
@@ -183,5 +169,13 @@ public final class AdminMain {
                 return blocked && allowBlocked;
             }
         }
+    }
+
+    /// Polls for a number of seconds; without a limit unless that is positive.
+    private static Retry polling(long seconds) {
+        var retry =
+                Retry.every(Duration.ofMillis(100))
+                        .onInterrupt(() -> new CommandException("interrupted"));
+        return seconds > 0 ? retry.within(Duration.ofSeconds(seconds)) : retry;
     }
 }

@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.MemberStateChange;
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.base.internal.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,17 +60,13 @@ public final class MemberCalls {
     /// ten attempts on an ETag mismatch (412), which occurs for example when the cluster changes
     /// the member's role.
     public void change(String name, UnaryOperator<MemberUpdate> change) {
-        for (int attempt = 1; ; attempt++) {
-            var present = get(name);
-            try {
-                update(name, change.apply(present.value().writable()), present.etag());
-                return;
-            } catch (ClientException e) {
-                if (!e.isRefusal(CHANGED_MEANWHILE) || attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+        Runnable write =
+                () -> {
+                    var present = get(name);
+                    update(name, change.apply(present.value().writable()), present.etag());
+                };
+        Retry.immediately(ATTEMPTS)
+                .run(write, ClientException.class, e -> e.isRefusal(CHANGED_MEANWHILE));
     }
 
     public void rename(String name, String newName) {

@@ -1,6 +1,8 @@
 package dev.pileus.client;
 
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import java.time.Duration;
 import java.util.List;
 
@@ -41,17 +43,17 @@ public final class OperationCalls {
     ///
     /// @param limit the maximum wait, accurate to one second
     public OperationOutcome await(Operation operation, Duration limit) {
-        var deadline = System.nanoTime() + limit.toNanos();
+        var deadline = Deadline.in(limit);
         var last = operation;
         while (true) {
-            var outcome = waitOnce(last, Duration.ofNanos(deadline - System.nanoTime()));
+            var outcome = waitOnce(last, deadline.left());
             if (!(outcome instanceof OperationOutcome.StillRunning(var running))
-                    || System.nanoTime() >= deadline) {
+                    || deadline.passed()) {
                 return outcome;
             }
             last = running;
             // avoids a busy loop if the server returns early; an interrupt fails the next request
-            Pause.of(POLL_INTERVAL);
+            Retry.pause(POLL_INTERVAL);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.Retry;
 import java.time.Duration;
 
 /// An interruptible delay between retries, for a server that responded too early or not at all,
@@ -11,12 +12,6 @@ public final class Pause {
     ///
     /// @return false if the thread was interrupted; its interrupt flag remains set
     public static boolean of(Duration length) {
-        try {
-            Thread.sleep(length);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Retry.pause(length);
     }
 }

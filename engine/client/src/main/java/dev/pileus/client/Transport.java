@@ -1,7 +1,6 @@
 package dev.pileus.client;
 
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import dev.pileus.base.internal.Deadline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,11 +29,11 @@ final class Transport {
     }
 
     <T> T send(ApiRequest request, Timeouts timeouts, Exchange.Decoder<T> decoder) {
-        var deadline = System.nanoTime() + timeouts.total().toNanos();
+        var deadline = Deadline.in(timeouts.total());
         var failures = new ArrayList<ClientException>();
         for (var endpoint : addresses.inOrder()) {
-            var left = Duration.of(deadline - System.nanoTime(), ChronoUnit.NANOS);
-            if (!failures.isEmpty() && left.isNegative()) {
+            var left = deadline.left();
+            if (!failures.isEmpty() && left.isZero()) {
                 break;
             }
             wire.check(endpoint, request);

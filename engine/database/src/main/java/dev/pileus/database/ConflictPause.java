@@ -1,8 +1,6 @@
 package dev.pileus.database;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /// Delays the retry of an optimistic transaction that conflicted with a concurrent write. Without a
 /// delay, all losers of a conflict retry together, and all but one lose again at the cost of a log
@@ -15,12 +13,6 @@ final class ConflictPause {
     private static final int GROWTH = 3;
 
     private ConflictPause() {}
-
-    /// Pauses before a retry for a random time of at most [#limit].
-    static void await(int conflicts, Duration attempt) {
-        LockSupport.parkNanos(
-                ThreadLocalRandom.current().nextLong(limit(conflicts, attempt).toNanos() + 1));
-    }
 
     /// Returns the longest pause: a multiple of the time of an attempt, which reflects the network,
     /// the disks and the load.

@@ -1,5 +1,6 @@
 package dev.pileus.database;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.database.DatabaseException.BrokenConstraintException;
 import java.time.Duration;
 import java.util.Set;
@@ -73,8 +74,9 @@ public interface Database extends AutoCloseable {
                     return decision.result();
                 }
                 case WriteOutcome.Overtaken overtaken ->
-                        ConflictPause.await(
-                                attempt + 1, Duration.ofNanos(System.nanoTime() - began));
+                        Retry.pauseUpTo(
+                                ConflictPause.limit(
+                                        attempt + 1, Duration.ofNanos(System.nanoTime() - began)));
                 case WriteOutcome.BrokenConstraint constraint -> {
                     // retry once: after a race for a unique name, the next read sees the winner
                     if (++broken > 1) {

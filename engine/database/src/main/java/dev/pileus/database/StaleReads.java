@@ -1,5 +1,6 @@
 package dev.pileus.database;
 
+import dev.pileus.base.internal.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,9 +11,9 @@ import java.util.function.Supplier;
 /// majority is lost in between, that replica cannot catch up until the majority returns, and every
 /// ordinary read on it fails.
 public final class StaleReads {
-    /// The [System#nanoTime] value until which reads in the scope wait for the local replica to
-    /// apply this member's own writes.
-    private static final ScopedValue<Long> WAITS_UNTIL = ScopedValue.newInstance();
+    /// The deadline until which reads in the scope wait for the local replica to apply this
+    /// member's own writes.
+    private static final ScopedValue<Deadline> WAITS_UNTIL = ScopedValue.newInstance();
 
     private StaleReads() {}
 
@@ -22,14 +23,11 @@ public final class StaleReads {
     ///
     /// @param timeout shared by all reads of the work
     public static <T> T after(Duration timeout, Supplier<T> work) {
-        return ScopedValue.where(WAITS_UNTIL, System.nanoTime() + timeout.toNanos())
-                .call(work::get);
+        return ScopedValue.where(WAITS_UNTIL, Deadline.in(timeout)).call(work::get);
     }
 
     /// Returns how long a read of the current thread may still wait; empty outside of the scope.
     public static Optional<Duration> remaining() {
-        return WAITS_UNTIL.isBound()
-                ? Optional.of(Duration.ofNanos(Math.max(0, WAITS_UNTIL.get() - System.nanoTime())))
-                : Optional.empty();
+        return WAITS_UNTIL.isBound() ? Optional.of(WAITS_UNTIL.get().left()) : Optional.empty();
     }
 }

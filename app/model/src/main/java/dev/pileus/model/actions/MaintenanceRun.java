@@ -3,11 +3,11 @@ package dev.pileus.model.actions;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.OperationCalls.OperationOutcome;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.plan.Plan;
@@ -232,7 +232,7 @@ public final class MaintenanceRun {
         }
 
         private static boolean mayTryAgain(ClientException lost) {
-            return !(lost.failure() instanceof Failure.Interrupted) && Pause.of(POLL_INTERVAL);
+            return !(lost.failure() instanceof Failure.Interrupted) && Retry.pause(POLL_INTERVAL);
         }
     }
 }

@@ -1,10 +1,11 @@
 package dev.pileus.model.certificates;
 
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.FirstContact;
 import dev.pileus.client.HostAddress;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.connections.ClusterConnection;
@@ -109,7 +110,7 @@ public final class CertificateReplacement {
     }
 
     private static Map<String, Presented> presented(Fingerprint wanted, List<MemberImage> members) {
-        var end = System.nanoTime() + TIMEOUT.toNanos();
+        var end = Deadline.in(TIMEOUT);
         var presented = new LinkedHashMap<String, Presented>();
         for (var member : members) {
             presented.put(member.name(), presentedBy(member, wanted, end));
@@ -119,7 +120,7 @@ public final class CertificateReplacement {
 
     /// Polls a member until it presents the new certificate or the deadline passes, since members
     /// switch one after the other. Polls at least once.
-    private static Presented presentedBy(MemberImage member, Fingerprint wanted, long end) {
+    private static Presented presentedBy(MemberImage member, Fingerprint wanted, Deadline end) {
         var latest = Presented.UNKNOWN;
         do {
             try {
@@ -132,7 +133,7 @@ public final class CertificateReplacement {
             } catch (ClientException | IllegalArgumentException notNow) {
                 // Ignores the failure and polls again: the member may be restarting its listener.
             }
-        } while (System.nanoTime() < end && Pause.of(POLL_INTERVAL));
+        } while (!end.passed() && Retry.pause(POLL_INTERVAL));
         return latest;
     }
 }

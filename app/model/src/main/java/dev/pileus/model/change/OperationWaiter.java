@@ -1,6 +1,7 @@
 package dev.pileus.model.change;
 
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.OperationCalls.OperationOutcome;
@@ -35,12 +36,11 @@ public final class OperationWaiter {
         if (!(accepted instanceof Accepted.Running(var operation))) {
             return Optional.empty();
         }
-        var end = System.nanoTime() + limit.toNanos();
+        var end = Deadline.in(limit);
         var tried = false;
         var cancelled = false;
         var outcome = server.operations().await(operation, SLICE);
-        while (outcome instanceof OperationOutcome.StillRunning(var now)
-                && System.nanoTime() < end) {
+        while (outcome instanceof OperationOutcome.StillRunning(var now) && !end.passed()) {
             tell(now, share);
             if (!tried && Task.isStopped()) {
                 tried = true;

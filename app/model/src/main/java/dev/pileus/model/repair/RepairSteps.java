@@ -1,10 +1,10 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
@@ -100,10 +100,10 @@ final class RepairSteps {
             if (!addresses.isEmpty()) {
                 server.members().expectAt(addresses.stream().map(Endpoint::parse).toList());
             }
-            for (int attempt = 1; !works(server); attempt++) {
-                if (attempt == ATTEMPTS || Task.isStopped() || !Pause.of(POLL_INTERVAL)) {
-                    throw new FailedException(Phrase.of("repair.notYet"));
-                }
+            if (!Retry.every(POLL_INTERVAL)
+                    .times(ATTEMPTS)
+                    .poll(() -> works(server), works -> works || Task.isStopped())) {
+                throw new FailedException(Phrase.of("repair.notYet"));
             }
         }
 

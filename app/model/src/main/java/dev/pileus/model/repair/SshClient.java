@@ -6,7 +6,7 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.OpenSSHConfig;
 import com.jcraft.jsch.Session;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -126,9 +126,8 @@ public final class SshClient {
         var input = channel.getInputStream();
         channel.connect((int) TIMEOUT.toMillis());
         input.transferTo(output);
-        while (!channel.isClosed() && Pause.of(POLL_INTERVAL)) {
-            // Waits for the channel to close: the exit code arrives after the end of the output.
-        }
+        // Waits for the channel to close: the exit code arrives after the end of the output.
+        Retry.every(POLL_INTERVAL).until(channel::isClosed);
         channel.disconnect();
         return new MemberShell.Result(
                 channel.getExitStatus(), output.toString(StandardCharsets.UTF_8).strip());

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.DamagedFiles;
@@ -150,17 +150,13 @@ final class RunStore {
 
     /// Takes the lock, and fails if another console on this computer has it.
     Lock lock() {
-        for (int attempt = 1; ; attempt++) {
-            var lock = tryLock();
-            if (lock.isPresent()) {
-                alias.filter(file -> !aliased(file).equals(Optional.of(cluster)))
-                        .ifPresent(this::remember);
-                return lock.get();
-            }
-            if (attempt == LOCK_ATTEMPTS || !Pause.of(Duration.ofMillis(50))) {
-                throw refused(Phrase.of("rollingrun.refused.locked"));
-            }
-        }
+        var lock =
+                Retry.every(Duration.ofMillis(50))
+                        .times(LOCK_ATTEMPTS)
+                        .poll(this::tryLock, Optional::isPresent)
+                        .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
+        alias.filter(file -> !aliased(file).equals(Optional.of(cluster))).ifPresent(this::remember);
+        return lock;
     }
 
     private void remember(Path file) {

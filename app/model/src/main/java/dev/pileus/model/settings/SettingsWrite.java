@@ -1,5 +1,6 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
@@ -25,16 +26,8 @@ record SettingsWrite(String member, List<SettingChange> changes) implements Step
     /// key is no conflict.
     @Override
     public void run(ServerApi server) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                write(server);
-                return;
-            } catch (ClientException refusal) {
-                if (attempt == ATTEMPTS || !isOutdated(refusal)) {
-                    throw refusal;
-                }
-            }
-        }
+        Retry.immediately(ATTEMPTS)
+                .run(() -> write(server), ClientException.class, SettingsWrite::isOutdated);
     }
 
     private void write(ServerApi server) {

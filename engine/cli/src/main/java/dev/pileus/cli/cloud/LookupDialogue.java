@@ -1,9 +1,9 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.Dialogue;
 import dev.pileus.client.HostAddress;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Lookup;
@@ -57,7 +57,7 @@ final class LookupDialogue {
         showInterfaces();
         var watcher =
                 Thread.startVirtualThread(() -> {
-                    while (Pause.of(POLL_INTERVAL)) {
+                    while (Retry.pause(POLL_INTERVAL)) {
                         showChanges("\n");
                     }
                 });
@@ -134,7 +134,7 @@ final class LookupDialogue {
         var end = clock.instant().plus(limit);
         while (!done.getAsBoolean() && clock.instant().isBefore(end)) {
             showChanges("");
-            if (!Pause.of(POLL_INTERVAL)) {
+            if (!Retry.pause(POLL_INTERVAL)) {
                 throw new CommandException("interrupted");
             }
         }

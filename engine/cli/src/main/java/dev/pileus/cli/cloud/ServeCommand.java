@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
-import dev.pileus.client.Pause;
 import dev.pileus.cloud.session.MemberService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ final class ServeCommand implements Runnable {
                     Thread.startVirtualThread(() -> {
                         do {
                             host.ceph().refreshMonitors();
-                        } while (Pause.of(REFRESH_INTERVAL));
+                        } while (Retry.pause(REFRESH_INTERVAL));
                     });
             try {
                 service.await();

@@ -1,11 +1,11 @@
 package dev.pileus.cli.sandbox;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,18 +100,14 @@ final class MemberProcess {
     void stop(Duration timeout) {
         if (isRunning()) {
             askToEnd();
-            var deadline = System.nanoTime() + timeout.toNanos();
-            while (isRunning()) {
-                if (System.nanoTime() > deadline || !Pause.of(POLL_INTERVAL)) {
-                    throw new CommandException(
-                            "%s%s did not stop within %d s; its log is %s"
-                                    .formatted(
-                                            member.name(),
-                                            handle().map(it -> " (pid " + it.pid() + ")")
-                                                    .orElse(""),
-                                            timeout.toSeconds(),
-                                            member.log()));
-                }
+            if (!Retry.every(POLL_INTERVAL).within(timeout).until(() -> !isRunning())) {
+                throw new CommandException(
+                        "%s%s did not stop within %d s; its log is %s"
+                                .formatted(
+                                        member.name(),
+                                        handle().map(it -> " (pid " + it.pid() + ")").orElse(""),
+                                        timeout.toSeconds(),
+                                        member.log()));
             }
         }
         try {

@@ -3,6 +3,7 @@ package dev.pileus.cli.sandbox;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.Accepted;
@@ -11,12 +12,12 @@ import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.Failure;
 import dev.pileus.client.OperationCalls.OperationOutcome;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Forms a cluster from running members as an administrator would: bootstraps the first, then joins
@@ -110,29 +111,27 @@ final class SandboxFormation {
     /// Waits until one of the clustered members knows a leader, and returns it as the member to
     /// join through. Being clustered is not enough, since a force-removed member also reports that.
     private static SandboxMember awaitHost(List<SandboxMember> clustered) {
-        var deadline = System.nanoTime() + READY.toNanos();
-        while (System.nanoTime() < deadline) {
-            var found = clustered.stream().filter(SandboxFormation::knowsLeader).findFirst();
-            if (found.isPresent()) {
-                return found.get();
-            }
-            if (!Pause.of(POLL_INTERVAL)) {
-                throw new CommandException("interrupted while the members look for a leader");
-            }
-        }
-        throw new CommandException("the members of the sandbox find no leader");
+        return polling("the members look for a leader")
+                .poll(
+                        () -> clustered.stream().filter(SandboxFormation::knowsLeader).findFirst(),
+                        Optional::isPresent)
+                .orElseThrow(
+                        () -> new CommandException("the members of the sandbox find no leader"));
+    }
+
+    private static Retry polling(String activity) {
+        return Retry.every(POLL_INTERVAL)
+                .within(READY)
+                .onInterrupt(() -> new CommandException("interrupted while " + activity));
     }
 
     /// Waits for the leader to assign the database roles; until then, stopping a member may stop
     /// the only replica. Gives up silently after 30 s, since the configuration may ask for fewer
     /// replicas.
     void awaitRoles(ServerClient client) {
-        var deadline = System.nanoTime() + SETTLED.toNanos();
-        while (holders(client) < Math.min(members.size(), HOLDERS)
-                && System.nanoTime() < deadline
-                && Pause.of(POLL_INTERVAL)) {
-            // Needs no body: the loop condition polls the database roles and pauses.
-        }
+        Retry.every(POLL_INTERVAL)
+                .within(SETTLED)
+                .until(() -> holders(client) >= Math.min(members.size(), HOLDERS));
     }
 
     private static long holders(ServerClient client) {
@@ -178,22 +177,16 @@ final class SandboxFormation {
     }
 
     static void awaitReady(SandboxMember member) {
-        var deadline = System.nanoTime() + READY.toNanos();
         try (var client = open(member)) {
-            while (true) {
-                try {
-                    client.server().get();
-                    return;
-                } catch (ClientException e) {
-                    var gone = !new MemberProcess(member).isRunning();
-                    if (gone || System.nanoTime() > deadline || !mayBeStarting(e.failure())) {
-                        throw notReady(member, e);
-                    }
-                }
-                if (!Pause.of(POLL_INTERVAL)) {
-                    throw new CommandException("interrupted while " + member.name() + " starts");
-                }
-            }
+            polling(member.name() + " starts")
+                    .run(
+                            client.server()::get,
+                            ClientException.class,
+                            e ->
+                                    new MemberProcess(member).isRunning()
+                                            && mayBeStarting(e.failure()));
+        } catch (ClientException e) {
+            throw notReady(member, e);
         }
     }
 

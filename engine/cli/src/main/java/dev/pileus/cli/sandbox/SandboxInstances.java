@@ -9,11 +9,11 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.OperationCalls.OperationOutcome;
-import dev.pileus.client.Pause;
 import dev.pileus.client.ServerClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,14 +105,9 @@ final class SandboxInstances {
     /// Returns the instances once the members have restarted those that were running at the last
     /// shutdown, or after the timeout.
     private List<Instance> settled() {
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        var there = cluster.instances().list();
-        while (any(there, SandboxInstances::isToComeBack)
-                && System.nanoTime() < deadline
-                && Pause.of(POLL_INTERVAL)) {
-            there = cluster.instances().list();
-        }
-        return there;
+        return Retry.every(POLL_INTERVAL)
+                .within(TIMEOUT)
+                .poll(cluster.instances()::list, all -> !any(all, SandboxInstances::isToComeBack));
     }
 
     private static boolean isToComeBack(Instance instance) {

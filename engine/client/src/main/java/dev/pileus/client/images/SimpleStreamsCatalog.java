@@ -1,8 +1,10 @@
 package dev.pileus.client.images;
 
+import dev.pileus.base.internal.Retry;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -73,7 +74,7 @@ final class SimpleStreamsCatalog {
     /// it is parsed, and its reader would then keep a carrier thread to the end.
     private static final class Yielding extends FilterInputStream {
         private static final int SLICE_BYTES = 1 << 20;
-        private static final long PAUSE_NANOS = 100_000;
+        private static final Duration PAUSE = Duration.ofNanos(100_000);
 
         private int sincePause;
 
@@ -87,7 +88,7 @@ final class SimpleStreamsCatalog {
                 sincePause = 0;
                 // Parks instead of calling Thread.yield, after which the carrier mostly runs the
                 // same virtual thread again.
-                LockSupport.parkNanos(PAUSE_NANOS);
+                Retry.pause(PAUSE);
             }
             int count = super.read(bytes, offset, length);
             sincePause += Math.max(0, count);

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.ceph;
 
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import java.io.IOException;
@@ -11,8 +11,10 @@ import java.util.function.BooleanSupplier;
 
 /// Waits for states of Ceph and systemd, which announce no events.
 final class Polling {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Retry RETRY =
+            Retry.every(Duration.ofSeconds(1))
+                    .within(Duration.ofMinutes(5))
+                    .onInterrupt(() -> CloudException.of("os.interrupted"));
     private static final int CONNECT_MILLIS = 5000;
 
     private Polling() {}
@@ -21,14 +23,8 @@ final class Polling {
     ///
     /// @throws CloudException with the notice `late`, after five minutes
     static void until(BooleanSupplier condition, Notice late) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > LIMIT.toNanos()) {
-                throw new CloudException(late);
-            }
-            if (!Pause.of(INTERVAL)) {
-                throw CloudException.of("os.interrupted");
-            }
+        if (!RETRY.until(condition)) {
+            throw new CloudException(late);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.pileus.cloud.removal;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephServices;
@@ -264,7 +264,7 @@ public final class CephRemoval {
                 ceph.cancelDrain(name());
                 throw CloudException.of("removal.drain.cancelled", name());
             }
-            if (!Pause.of(pollInterval)) {
+            if (!Retry.pause(pollInterval)) {
                 throw CloudException.of("removal.drain.interrupted", name());
             }
         }

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.wire;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.trust.ClientIdentity;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +113,7 @@ public final class TlsAcceptor implements AutoCloseable {
             } catch (IOException e) {
                 if (!listener.isClosed()) {
                     LOG.warn("Cannot accept on port {}: {}", port(), e.toString());
-                    LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+                    Retry.pause(PAUSE_AFTER_FAILURE);
                 }
             }
         }

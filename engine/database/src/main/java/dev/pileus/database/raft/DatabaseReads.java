@@ -1,5 +1,6 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;

@@ -1,5 +1,6 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.base.internal.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

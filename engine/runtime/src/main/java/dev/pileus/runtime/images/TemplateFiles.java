@@ -1,6 +1,7 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.domain.instances.ImageTemplates;
 import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.instances.StoredInstance;
@@ -46,9 +47,9 @@ public final class TemplateFiles implements ImageTemplates {
             return;
         }
         try (var tree = files.open(volume.rootfs(), OptionalLong::empty)) {
-            var end = System.nanoTime() + TIMEOUT.toNanos();
+            var end = Deadline.in(TIMEOUT);
             for (var written = 0; written < due.size(); written++) {
-                if (written == MOST || System.nanoTime() > end) {
+                if (written == MOST || end.passed()) {
                     LOG.warn(
                             "Writes only the first {} of {} templates into {}",
                             written,

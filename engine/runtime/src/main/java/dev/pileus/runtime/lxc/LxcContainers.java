@@ -2,6 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceState;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.Containers;
@@ -23,10 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -375,14 +374,10 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     /// Polls a condition for up to 10 seconds, since the change is asynchronous and not signalled.
     private static boolean awaitCondition(BooleanSupplier condition) {
-        var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                return false;
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
-        return true;
+        return Retry.every(Duration.ofMillis(5))
+                .within(Duration.ofSeconds(10))
+                .uninterruptibly()
+                .until(condition);
     }
 
     /// Stops serving the guest sockets and removes the member's empty cgroups; containers keep

@@ -1,6 +1,6 @@
 package dev.pileus.server.cluster;
 
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.members.Heartbeats;
@@ -201,7 +201,7 @@ public final class MemberTasks implements AutoCloseable {
                         throw e;
                     }
                 }
-                if (!Pause.of(PAUSE)) {
+                if (!Retry.pause(PAUSE)) {
                     return false;
                 }
             }

@@ -1,7 +1,7 @@
 package dev.pileus.server.cluster;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.members.roles.DatabaseRole;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Peers;
@@ -49,9 +49,6 @@ record RoleRequest(long member) implements Message<RoleRequest.Assigned> {
     }
 
     private static void awaitReported(ClusterPeers peers, long own, DatabaseRole role) {
-        var polls = 0;
-        while (peers.roles().of(own) != role && polls < POLLS && Pause.of(POLL_INTERVAL)) {
-            polls++;
-        }
+        Retry.every(POLL_INTERVAL).times(POLLS).until(() -> peers.roles().of(own) == role);
     }
 }

@@ -1,11 +1,12 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,16 +69,16 @@ public final class Listing {
             return object -> true;
         }
         var filter = Filter.parse(request.query("filter"));
-        var end = System.nanoTime() + LONGEST.toNanos();
+        var end = Deadline.in(LONGEST);
         var resumed = new AtomicLong(System.nanoTime());
         return object -> {
-            if (System.nanoTime() > end) {
+            if (end.passed()) {
                 throw new ApiException(400, "The filter takes too long: use a simpler one");
             }
             if (System.nanoTime() - resumed.get() > SLICE.toNanos()) {
                 // Parks briefly to free the virtual thread's carrier for other requests, which
                 // `Thread.yield` mostly does not do.
-                LockSupport.parkNanos(PAUSE.toNanos());
+                Retry.pause(PAUSE);
                 resumed.set(System.nanoTime());
             }
             var fields = (ObjectNode) JsonCodec.tree(object);

@@ -1,13 +1,12 @@
 package dev.pileus.server.http;
 
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.NetworkConnector;
@@ -21,7 +20,7 @@ import org.eclipse.jetty.util.Callback;
 /// Those are answered last, when the daemon has closed its database and released its directory.
 final class RequestDrain extends GracefulHandler {
     private static final String SHUTDOWN = "/internal/shutdown";
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Retry POLLING = Retry.every(Duration.ofMillis(10));
     private static final Duration LAST_ANSWER = Duration.ofSeconds(30);
 
     /// The connections with an unanswered request for the shutdown.
@@ -49,14 +48,14 @@ final class RequestDrain extends GracefulHandler {
         for (var connector : connectors) {
             stopListening(connector);
         }
-        await(() -> getCurrentRequestCount() <= waiting.size(), grace);
+        POLLING.within(grace).until(() -> getCurrentRequestCount() <= waiting.size());
         others(connectors).forEach(EndPoint::close);
-        await(() -> others(connectors).isEmpty(), grace);
+        POLLING.within(grace).until(() -> others(connectors).isEmpty());
     }
 
     /// Waits until the requests for the shutdown have been answered.
     void awaitLastAnswers() {
-        await(waiting::isEmpty, LAST_ANSWER);
+        POLLING.within(LAST_ANSWER).until(waiting::isEmpty);
     }
 
     private static void stopListening(Connector connector) throws IOException {
@@ -76,14 +75,5 @@ final class RequestDrain extends GracefulHandler {
                 .flatMap(connector -> connector.getConnectedEndPoints().stream())
                 .filter(endPoint -> !waiting.contains(endPoint))
                 .toList();
-    }
-
-    private static void await(BooleanSupplier condition, Duration limit) {
-        var deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0 || !Pause.of(POLL_INTERVAL)) {
-                return;
-            }
-        }
     }
 }

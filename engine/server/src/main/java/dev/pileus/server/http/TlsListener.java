@@ -1,7 +1,7 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.config.ListenAddress;
 import dev.pileus.domain.config.Listener;
 import java.io.IOException;
@@ -164,12 +164,7 @@ public final class TlsListener implements Listener {
         /// Waits until the address can be bound; gives up after 2 seconds, as another process may
         /// hold it.
         static void await(InetSocketAddress place) {
-            var deadline = System.nanoTime() + LONGEST.toNanos();
-            while (!isFree(place) && System.nanoTime() < deadline) {
-                if (!Pause.of(RETRY_DELAY)) {
-                    return;
-                }
-            }
+            Retry.every(RETRY_DELAY).within(LONGEST).until(() -> isFree(place));
         }
 
         private static boolean isFree(InetSocketAddress place) {

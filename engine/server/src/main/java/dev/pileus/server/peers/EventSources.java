@@ -1,5 +1,6 @@
 package dev.pileus.server.peers;
 
+import dev.pileus.base.internal.Deadline;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -64,11 +65,9 @@ public final class EventSources {
     }
 
     private synchronized void await(String address) throws InterruptedException {
-        var end = System.nanoTime() + attempt.toNanos();
-        var left = attempt.toMillis();
-        while (!isHeard(address) && left > 0) {
-            wait(left);
-            left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
+        var end = Deadline.in(attempt);
+        while (!isHeard(address) && !end.passed()) {
+            TimeUnit.NANOSECONDS.timedWait(this, end.left().toNanos());
         }
     }
 

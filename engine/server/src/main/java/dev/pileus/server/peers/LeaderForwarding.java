@@ -1,7 +1,7 @@
 package dev.pileus.server.peers;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.server.http.ApiResponse;
@@ -30,9 +30,7 @@ public final class LeaderForwarding {
     /// end. A member that has just been elected cannot change roles until its first entry is
     /// committed.
     public boolean awaitHere() {
-        for (var tries = 0; tries < ELECTION_TRIES && isElecting() && Pause.of(BETWEEN_TRIES); ) {
-            tries++;
-        }
+        Retry.every(BETWEEN_TRIES).times(ELECTION_TRIES + 1).until(() -> !isElecting());
         return isHere();
     }
 
@@ -58,11 +56,9 @@ public final class LeaderForwarding {
 
     /// Polls briefly for the leader, which is unknown during an election and just after a join.
     private OptionalLong awaitLeader() {
-        var leader = peers.roles().leader();
-        for (int tries = 0; leader.isEmpty() && tries < TRIES && Pause.of(BETWEEN_TRIES); tries++) {
-            leader = peers.roles().leader();
-        }
-        return leader;
+        return Retry.every(BETWEEN_TRIES)
+                .times(TRIES + 1)
+                .poll(() -> peers.roles().leader(), OptionalLong::isPresent);
     }
 
     /// Forwards a request to the leader with the given id.

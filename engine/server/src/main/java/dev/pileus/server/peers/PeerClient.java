@@ -3,7 +3,7 @@ package dev.pileus.server.peers;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.members.ClusterSettings;
 import dev.pileus.domain.members.Liveness;
@@ -231,7 +231,7 @@ public final class PeerClient implements Peers {
 
         private void watch() {
             for (int missed = 0; missed < PATIENCE; ) {
-                if (!Pause.of(PERIOD)) {
+                if (!Retry.pause(PERIOD)) {
                     return; // the transfer has ended
                 }
                 missed = answers.getAsBoolean() ? 0 : missed + 1;

@@ -1,5 +1,7 @@
 package dev.pileus.database.raft.ratis;
 
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -25,19 +27,16 @@ public final class LogWriter {
     /// Waits until the Raft server is closing, then interrupts its log writer thread as soon as
     /// that is idle. Gives up after 5 seconds.
     public void endWithServer() {
-        var begin = System.nanoTime();
+        var deadline = Deadline.in(TIMEOUT);
         try {
             var worker = get(log, "fileLogWorker");
             while ((boolean) get(worker, "running") || !endIdle(worker)) {
-                if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
+                if (deadline.passed() || !Retry.pause(Duration.ofMillis(1))) {
                     return;
                 }
-                Thread.sleep(1);
             }
         } catch (ReflectiveOperationException e) {
             LOG.debug("Another Ratis: its log ends by itself, if later", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

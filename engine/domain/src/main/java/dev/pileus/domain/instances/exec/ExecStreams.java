@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances.exec;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.operations.OperationChannels.OperationChannel;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -86,8 +87,9 @@ final class ExecStreams {
         try {
             while (line.isOpen()) {
                 line.ping();
-                // Sleeps for a fixed interval between pings: there is no event to wait for.
-                Thread.sleep(POLL_INTERVAL);
+                if (!Retry.pause(POLL_INTERVAL)) {
+                    return;
+                }
             }
         } catch (InterruptedException over) {
             // Stops pinging: the output stream has ended or the client has disconnected.

@@ -1,5 +1,6 @@
 package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.networks.NetworkDriver.Lease;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.Reservation;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -173,7 +173,7 @@ final class AddressServer {
                     DhcpRelease.send(server.get(), lease);
                 }
                 for (var i = 0; i < RELEASE_POLLS && !leaseFile.find(isIpv4).isEmpty(); i++) {
-                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                    Retry.pause(POLL_INTERVAL);
                 }
             }
             reloadWithout(isIpv4.or(lease -> !lease.isIpv4() && gone.contains(lease.hostName())));

@@ -3,12 +3,12 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.network.ParentInterface;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,11 +100,10 @@ final class BridgePorts {
     ///
     /// @return whether only external interfaces are left
     boolean awaitUnused() {
-        long deadline = System.nanoTime() + UNPLUGGING.toNanos();
-        while (ofInstances().stream().anyMatch(port -> port.startsWith("veth"))
-                && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Retry.every(POLL_INTERVAL)
+                .within(UNPLUGGING)
+                .uninterruptibly()
+                .until(() -> ofInstances().stream().noneMatch(port -> port.startsWith("veth")));
         return ofInstances().isEmpty();
     }
 }

@@ -1,6 +1,8 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.HostProgram.Ended;
 import dev.pileus.runtime.storage.StorageTool;
@@ -11,7 +13,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -59,11 +60,11 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.add(tool.program());
         command.addAll(arguments);
-        var start = System.nanoTime();
+        var deadline = Deadline.in(limit);
         try {
             return HostProgram.of(command).keeping(1 << 26).run(limit);
         } catch (ApiException e) {
-            throw System.nanoTime() - start < limit.toNanos() ? e : silence(tool);
+            throw deadline.passed() ? silence(tool) : e;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(500, tool.program() + " was interrupted");
@@ -93,16 +94,11 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
 
     /// Polls a condition, and returns whether it held within the limit.
     public static boolean await(Duration limit, BooleanSupplier condition) {
-        var start = System.nanoTime();
-        for (var pause = 10L; !condition.getAsBoolean(); pause = Math.min(2 * pause, 1000)) {
-            if (System.nanoTime() - start > limit.toNanos()) {
-                return condition.getAsBoolean();
-            }
-            LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());
-            if (Thread.currentThread().isInterrupted()) {
-                throw new ApiException(500, "Interrupted while waiting for Ceph");
-            }
-        }
-        return true;
+        var retry =
+                Retry.backingOff(Duration.ofMillis(10), Duration.ofSeconds(1))
+                        .onInterrupt(
+                                () -> new ApiException(500, "Interrupted while waiting for Ceph"));
+        // Asks once more after the limit, which a single slow answer may have used up.
+        return retry.within(limit).until(condition) || condition.getAsBoolean();
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.storage.PathLocks;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /// This member's connection to one RBD image, and the lock that keeps other members from writing to
 /// it. Not thread-safe.
@@ -117,8 +116,7 @@ final class Mapping {
         forget();
         // Backs off for a random time, so that two members that connected at once do not collide
         // again.
-        LockSupport.parkNanos(
-                Duration.ofMillis(ThreadLocalRandom.current().nextInt(500)).toNanos());
+        Retry.pauseUpTo(Duration.ofMillis(500));
         return false;
     }
 

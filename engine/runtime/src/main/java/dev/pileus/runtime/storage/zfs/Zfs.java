@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage.zfs;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.storage.StorageTool;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /// The tools of ZFS. The driver keeps to the commands that both OpenZFS 2 and zfs-fuse 0.7 accept.
 final class Zfs {
@@ -103,20 +103,10 @@ final class Zfs {
     ///
     /// @param patience the sum of the pauses after which the command fails
     static void runWhenIdle(StorageTool tool, Duration patience, String... arguments) {
-        for (var pauses = patience.dividedBy(PAUSE); ; pauses--) {
-            try {
-                tool.run(arguments);
-                return;
-            } catch (ApiException e) {
-                if (pauses == 0 || !e.text().contains("busy")) {
-                    throw e;
-                }
-            }
-            LockSupport.parkNanos(PAUSE.toNanos());
-            if (Thread.currentThread().isInterrupted()) {
-                throw new ApiException(500, tool.program() + " was interrupted");
-            }
-        }
+        Retry.every(PAUSE)
+                .times(patience.dividedBy(PAUSE) + 1)
+                .onInterrupt(() -> new ApiException(500, tool.program() + " was interrupted"))
+                .run(() -> tool.run(arguments), ApiException.class, e -> e.text().contains("busy"));
     }
 
     static void set(String dataset, String property, Object value) {
