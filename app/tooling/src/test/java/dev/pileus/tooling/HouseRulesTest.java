@@ -364,6 +364,19 @@ class HouseRulesTest {
                     .because(
                             "DurableFiles knows what to sync, in which order, and on which systems");
 
+    /// The exceptions stream to a running process, give it the terminal, or leave it running.
+    @ArchTest
+    static final ArchRule oneRunnerOfPrograms =
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("HostPipe|SeparateJvm|LockedMount|EditCommand|MemberProcess")))
+                    .should()
+                    .accessTargetWhere(
+                            member(ProcessBuilder.class, "start.*")
+                                    .or(member(Runtime.class, "exec")))
+                    .because(
+                            "Subprocess drains both pipes, reports a cut output and leaks no process");
+
     private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
         return DescribedPredicate.describe(
                 owner.getSimpleName() + "." + names,

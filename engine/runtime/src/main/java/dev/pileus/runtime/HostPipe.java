@@ -22,9 +22,6 @@ public final class HostPipe implements AutoCloseable {
     /// disk.
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
-    private static final String SEARCHED =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
     /// Maximum number of bytes kept from standard error.
     private static final int WORDS = 2000;
 
@@ -126,7 +123,7 @@ public final class HostPipe implements AutoCloseable {
             List<String> command, Redirect input, Redirect output, Predicate<String> harmless) {
         var builder = new ProcessBuilder(command);
         builder.environment().clear();
-        builder.environment().put("PATH", SEARCHED);
+        builder.environment().put("PATH", HostProgram.SEARCHED);
         builder.environment().put("LANG", "C.UTF-8");
         builder.directory(new File("/"));
         builder.redirectInput(input);

@@ -1,17 +1,21 @@
 package dev.pileus.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.api.ApiException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class HostProgramTest {
     @Test
-    void keepsNoMoreOfTheOutputThanWanted() throws Exception {
-        var ended = HostProgram.of("seq", "100000").keeping(9).run(Duration.ofSeconds(30));
-        assertThat(ended.code()).isZero();
-        assertThat(ended.output()).isEqualTo("1\n2\n3\n4\n5");
+    void refusesOutputBeyondTheLimit() {
+        var program = HostProgram.of("seq", "100000").keeping(9);
+
+        assertThatThrownBy(() -> program.run(Duration.ofSeconds(30)))
+                .isInstanceOf(ApiException.class)
+                .hasMessageContaining("seq: the output is longer than 9 bytes");
     }
 
     @Test

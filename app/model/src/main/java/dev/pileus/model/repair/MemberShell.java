@@ -1,12 +1,11 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.internal.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 
 /// Runs shell commands as root on a member's host, locally or over SSH.
 ///
@@ -85,35 +84,16 @@ public record MemberShell(String host) implements CommandShell {
         } else {
             words.addAll(List.of("sh", "-c", asRoot(command)));
         }
-        Process process;
+        Subprocess process;
         try {
-            process = new ProcessBuilder(words).redirectErrorStream(true).start();
+            process = Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true));
         } catch (IOException missing) {
             if (isRemote()) {
                 return SshClient.run(host, asRoot(command), input);
             }
             throw missing;
         }
-        try {
-            Thread.startVirtualThread(() -> feed(process, input));
-            // Reads the output on another thread, since reading a pipe ignores interrupts.
-            var reading = new FutureTask<>(process.getInputStream()::readAllBytes);
-            Thread.ofPlatform().daemon().name("shell-output").start(reading);
-            var output = new String(reading.get(), StandardCharsets.UTF_8);
-            return new Result(process.waitFor(), output.strip());
-        } catch (ExecutionException unread) {
-            throw new IOException(unread.getCause());
-        } finally {
-            process.destroy();
-        }
-    }
-
-    private static void feed(Process process, String input) {
-        try (var stream = process.getOutputStream()) {
-            stream.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException ended) {
-            // Ignores the error: the command has ended without reading its input, and its exit code
-            // reports why.
-        }
+        var ended = process.input(input).await();
+        return new Result(ended.code(), ended.output().strip());
     }
 }

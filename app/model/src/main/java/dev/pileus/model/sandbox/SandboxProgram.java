@@ -1,17 +1,15 @@
 package dev.pileus.model.sandbox;
 
+import dev.pileus.base.internal.Subprocess;
 import dev.pileus.client.Endpoint;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// Manages sandboxes through the launcher script `pileus`, which passes its path to the console in
@@ -65,7 +63,7 @@ public final class SandboxProgram {
 
     /// Starts the sandbox unless it is running; blocks until its cluster is formed.
     ///
-    /// @param progress receives each progress line that the launcher prints
+    /// @param progress receives each progress line that the launcher prints, on another thread
     /// @return the first member's unix socket
     /// @throws SandboxException if the launcher fails or its output is not understood
     public Path up(Consumer<String> progress)
@@ -77,20 +75,19 @@ public final class SandboxProgram {
             throws SandboxException, IOException, InterruptedException {
         var words = new ArrayList<>(List.of(door, "sandbox"));
         words.addAll(List.of(command));
-        var process = new ProcessBuilder(words).start();
-        try {
-            process.getOutputStream().close();
-            var said = listen(process.getErrorStream(), progress);
-            var answer =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
-                throw new SandboxException(said.isEmpty() ? "" : said.getLast());
-            }
-            return answer.strip();
-        } finally {
-            // after a cancellation, this ends only the launcher; started members keep running
-            process.destroy();
+        var last = new AtomicReference<>("");
+        Consumer<String> listener =
+                line -> {
+                    var step = line.replaceFirst("^pileus: ", "");
+                    last.set(step);
+                    progress.accept(step);
+                };
+        // A cancellation ends only the launcher; started members keep running.
+        var ended = Subprocess.start(new ProcessBuilder(words)).onErrorLine(listener).await();
+        if (!ended.succeeded()) {
+            throw new SandboxException(String.valueOf(last.get()));
         }
+        return ended.output().strip();
     }
 
     private static Path socket(String answer) throws SandboxException {
@@ -99,21 +96,6 @@ public final class SandboxProgram {
         } catch (InvalidPathException e) {
             throw new SandboxException(answer);
         }
-    }
-
-    /// Reads the launcher's standard error to its end. Standard output is short enough to wait in
-    /// the pipe meanwhile.
-    private static List<String> listen(InputStream words, Consumer<String> progress)
-            throws IOException {
-        var said = new ArrayList<String>();
-        try (var reader =
-                new BufferedReader(new InputStreamReader(words, StandardCharsets.UTF_8))) {
-            for (var line = reader.readLine(); line != null; line = reader.readLine()) {
-                said.add(line.replaceFirst("^pileus: ", ""));
-                progress.accept(said.getLast());
-            }
-        }
-        return said;
     }
 
     /// A sandbox command failed. The message is the launcher's last error line, or its unexpected

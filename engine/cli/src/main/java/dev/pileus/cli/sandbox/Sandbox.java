@@ -1,5 +1,6 @@
 package dev.pileus.cli.sandbox;
 
+import dev.pileus.base.internal.Subprocess;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientSettings;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -193,15 +194,10 @@ final class Sandbox {
 
         private static void kill(Path containers, String name) throws IOException {
             var command = List.of("lxc-stop", "-k", "-P", containers.toString(), "-n", name);
-            var process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
             try {
-                if (!process.waitFor(TIMEOUT, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                }
+                Subprocess.start(new ProcessBuilder(command)).await(Duration.ofSeconds(TIMEOUT));
+            } catch (TimeoutException hung) {
+                // Goes on with the other containers.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -66,7 +66,8 @@ final class Chroot {
     }
 
     private static boolean works(List<String> command) throws InterruptedException {
-        return Files.isExecutable(Path.of(UNSHARE)) && HostProgram.of(command).run(TIMEOUT).well();
+        return Files.isExecutable(Path.of(UNSHARE))
+                && HostProgram.of(command).run(TIMEOUT).succeeded();
     }
 
     /// Runs one of the test commands that detect whether the daemon is in a chroot.

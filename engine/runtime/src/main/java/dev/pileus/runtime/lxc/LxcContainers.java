@@ -2,6 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceState;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.domain.instances.ContainerSpec;
@@ -93,7 +94,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                     throw new ApiException(500, "Instances cannot be started here: " + obstacle);
                 });
         var ended = launch.ids().isolated() ? startIsolated(launch) : startWithIds(launch);
-        if (!ended.well()) {
+        if (!ended.succeeded()) {
             throw new ApiException(
                     500, "Failed to start the container: " + complaint(launch, ended));
         }
@@ -101,7 +102,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     /// Starts a container with an isolated ID map. A file lock serializes these starts across all
     /// members on the host, because an ID range counts as free until a process uses it.
-    private HostProgram.Ended startIsolated(ContainerSpec launch) {
+    private ProgramResult startIsolated(ContainerSpec launch) {
         isolating.lock();
         try (var file =
                 FileChannel.open(ISOLATING, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -118,7 +119,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     /// Starts a container without `PATH`, so that liblxc finds no `newuidmap` and writes the ID map
     /// itself, which root may always do. `newuidmap` rejects unregistered ranges even for root.
-    private HostProgram.Ended startWithIds(ContainerSpec launch) {
+    private ProgramResult startWithIds(ContainerSpec launch) {
         var handle = launch.handle();
         var ids = launch.privileged() ? Optional.<SubordinateIds>empty() : Optional.of(ids(launch));
         try {
@@ -145,7 +146,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return new ControlGroupLimits(ControlGroups.limitsSwap());
     }
 
-    private HostProgram.Ended startWithDisks(ContainerSpec launch, String text) {
+    private ProgramResult startWithDisks(ContainerSpec launch, String text) {
         var handle = launch.handle();
         try (var hook =
                 StartHook.in(
@@ -161,7 +162,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         }
     }
 
-    private HostProgram.Ended start(String handle, String text) {
+    private ProgramResult start(String handle, String text) {
         deleteRebootFile(handle);
         var config =
                 folders.configure(handle, text + StartHook.onReboot(folders.reboot(handle)) + "\n");
@@ -187,7 +188,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return launch.ids().isolated() ? ids.isolated(launch.ids(), host) : ids;
     }
 
-    private String complaint(ContainerSpec launch, HostProgram.Ended ended) {
+    private String complaint(ContainerSpec launch, ProgramResult ended) {
         var errors =
                 folders.errors(launch.handle()).orElseGet(() -> LxcFolders.words(ended.errors()));
         return errors + requirements.advice(launch, errors);
@@ -348,12 +349,11 @@ public final class LxcContainers implements Containers, AutoCloseable {
         folders.rename(handle, newHandle);
     }
 
-    private HostProgram.Ended run(
-            String tool, String handle, Duration timeout, String... arguments) {
+    private ProgramResult run(String tool, String handle, Duration timeout, String... arguments) {
         return run(tool, command(tool, handle, arguments), timeout);
     }
 
-    private static HostProgram.Ended run(String tool, HostProgram command, Duration timeout) {
+    private static ProgramResult run(String tool, HostProgram command, Duration timeout) {
         try {
             return command.run(timeout);
         } catch (InterruptedException e) {

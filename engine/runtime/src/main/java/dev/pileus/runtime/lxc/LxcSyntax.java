@@ -1,6 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class LxcSyntax {
         }
         try {
             var ended = ask(own);
-            return ended.well()
+            return ended.succeeded()
                     ? Optional.empty()
                     : Optional.of("Invalid raw.lxc: " + firstLine(ended.errors()));
         } catch (IOException e) {
@@ -108,7 +109,7 @@ public final class LxcSyntax {
         }
     }
 
-    private static HostProgram.Ended ask(String lines) throws IOException, InterruptedException {
+    private static ProgramResult ask(String lines) throws IOException, InterruptedException {
         var file = Files.createTempFile("pileus-", ".conf");
         try {
             Files.writeString(file, lines);

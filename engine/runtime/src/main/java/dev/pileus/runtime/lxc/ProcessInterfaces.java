@@ -48,7 +48,7 @@ final class ProcessInterfaces {
                                         "address")
                                 .keeping(LONGEST)
                                 .run(TIMEOUT);
-                return ended.well() ? parse(ended.output(), VethPairs.read()) : Map.of();
+                return ended.succeeded() ? parse(ended.output(), VethPairs.read()) : Map.of();
             } finally {
                 PLACES.release();
             }

@@ -46,7 +46,7 @@ final class StartHook implements AutoCloseable {
             var pipe = folder.resolve(name);
             Files.deleteIfExists(pipe);
             var made = HostProgram.of("mkfifo", "-m", "600", pipe.toString()).run(TIMEOUT);
-            if (!made.well()) {
+            if (!made.succeeded()) {
                 throw new IOException(made.errors().strip());
             }
         }

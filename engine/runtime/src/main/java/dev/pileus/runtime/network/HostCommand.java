@@ -54,7 +54,7 @@ public final class HostCommand {
     private String run(String program, List<String> words) {
         try {
             var ended = HostProgram.of(words).run(TIMEOUT);
-            if (!ended.well()) {
+            if (!ended.succeeded()) {
                 var said = ended.errors().isBlank() ? ended.output() : ended.errors();
                 throw problem("%s: %s".formatted(program, said.strip()));
             }

@@ -76,7 +76,7 @@ public enum BlockFileSystem {
             MKFS_EXT4.run(with(common, "nodiscard,lazy_itable_init=1"));
         } else if (!MKFS_EXT4
                 .attempt(with(common, "nodiscard,assume_storage_prezeroed=1"))
-                .well()) {
+                .succeeded()) {
             // Retries without assume_storage_prezeroed, which e2fsprogs before 1.47 lacks.
             MKFS_EXT4.run(with(common, "nodiscard,lazy_journal_init=1"));
         }

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
@@ -213,13 +214,13 @@ public final class DirFolders implements RootFolders {
     private static void remove(Path folder) {
         try {
             var ended = removal(folder);
-            if (!ended.well()) {
+            if (!ended.succeeded()) {
                 makeDeletable(folder);
                 ended = removal(folder);
             }
             if (!isSetAside(folder)) {
                 requireDone("delete", folder, ended);
-            } else if (!ended.well() && LEFT.add(folder)) {
+            } else if (!ended.succeeded() && LEFT.add(folder)) {
                 LOG.warn(
                         "Cannot delete {}: {}",
                         folder,
@@ -243,7 +244,7 @@ public final class DirFolders implements RootFolders {
 
     /// Runs `rm`, which walks by descriptor, so swapping a directory for a symbolic link is
     /// harmless.
-    private static HostProgram.Ended removal(Path folder) throws InterruptedException {
+    private static ProgramResult removal(Path folder) throws InterruptedException {
         return HostProgram.of("rm", "--recursive", "--force", "--", folder.toString()).run(TIMEOUT);
     }
 
@@ -298,8 +299,8 @@ public final class DirFolders implements RootFolders {
         return Files.exists(folder, LinkOption.NOFOLLOW_LINKS);
     }
 
-    private static void requireDone(String what, Path folder, HostProgram.Ended ended) {
-        if (!ended.well()) {
+    private static void requireDone(String what, Path folder, ProgramResult ended) {
+        if (!ended.succeeded()) {
             throw refusal(what, folder, ended.errors().strip());
         }
     }

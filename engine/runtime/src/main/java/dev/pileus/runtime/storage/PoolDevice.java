@@ -99,7 +99,7 @@ public final class PoolDevice {
     /// `source.wipe`. A failure is only logged.
     public static void release(Path device) {
         var ended = WIPEFS.attempt("--all", "--", device.toString());
-        if (!ended.well()) {
+        if (!ended.succeeded()) {
             LOG.warn("Cannot erase the signature on {}: {}", device, ended.errors().strip());
         }
     }

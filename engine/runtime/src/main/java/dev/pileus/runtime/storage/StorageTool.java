@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.runtime.HostProgram;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,8 +40,8 @@ public record StorageTool(String program, String debianPackage) {
         return output(attempt(command(arguments).keeping(bytes), TIMEOUT));
     }
 
-    String output(HostProgram.Ended ended) {
-        if (!ended.well()) {
+    String output(ProgramResult ended) {
+        if (!ended.succeeded()) {
             throw new ApiException(500, "%s failed: %s".formatted(program, ended.errors().strip()));
         }
         return ended.output();
@@ -49,13 +50,13 @@ public record StorageTool(String program, String debianPackage) {
     /// Runs the program and returns its outcome, whatever the exit code.
     ///
     /// @throws ApiException 500 if it is missing, is interrupted or takes more than ten minutes
-    public HostProgram.Ended attempt(String... arguments) {
+    public ProgramResult attempt(String... arguments) {
         return attempt(command(arguments), TIMEOUT);
     }
 
     /// Runs the program as [#attempt] does, but for up to twelve hours, for work that grows with
     /// the size of a volume.
-    HostProgram.Ended attemptLong(String... arguments) {
+    ProgramResult attemptLong(String... arguments) {
         return attempt(command(arguments), LONG_TIMEOUT);
     }
 
@@ -63,7 +64,7 @@ public record StorageTool(String program, String debianPackage) {
         return HostProgram.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList());
     }
 
-    private HostProgram.Ended attempt(HostProgram command, Duration timeout) {
+    private ProgramResult attempt(HostProgram command, Duration timeout) {
         obstacle(this)
                 .ifPresent(why -> {
                     throw new ApiException(500, "Cannot use the storage pool: " + why);

@@ -97,7 +97,7 @@ class DirFoldersTest {
     }
 
     private static boolean run(String... command) throws InterruptedException {
-        return HostProgram.of(command).run(TIMEOUT).well();
+        return HostProgram.of(command).run(TIMEOUT).succeeded();
     }
 
     @Test

@@ -1,15 +1,16 @@
 package dev.pileus.trust.files;
 
+import dev.pileus.base.internal.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The mounts and loop devices that a killed daemon leaves in a directory. They must be released
 /// before the directory is deleted, or the deletion would reach into storage pools. There are none
@@ -94,22 +95,18 @@ public record DirectoryMounts(Path root) {
                 new ProcessBuilder(new ArrayList<>(List.of(command))).redirectErrorStream(true);
         // Looks for the program in the sbin directories first, since the caller's PATH may lack
         // them.
-        Stream.of("/usr/sbin", "/sbin")
-                .map(folder -> Path.of(folder, command[0]))
-                .filter(Files::isExecutable)
-                .findFirst()
+        Subprocess.find(command[0], "/usr/sbin:/sbin")
                 .ifPresent(program -> builder.command().set(0, program.toString()));
-        var process = builder.start();
         try {
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(command[0] + " did not end");
-            }
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return Subprocess.start(builder)
+                    .leavingDaemons()
+                    .await(Duration.ofSeconds(TIMEOUT_SECONDS))
+                    .output();
+        } catch (TimeoutException e) {
+            throw new IOException(command[0] + " did not end", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(command[0] + " was interrupted", e);
-        } finally {
-            process.destroyForcibly();
         }
     }
 }

@@ -38,7 +38,8 @@ record BtrfsMount(Path point) {
                         "value",
                         "--",
                         device.toString());
-        return Optional.of(found.output().strip()).filter(uuid -> found.well() && !uuid.isEmpty());
+        return Optional.of(found.output().strip())
+                .filter(uuid -> found.succeeded() && !uuid.isEmpty());
     }
 
     boolean isMounted() {

@@ -2,9 +2,9 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.runtime.HostProgram.Ended;
 import dev.pileus.runtime.storage.StorageTool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,11 +81,11 @@ public record CephClient(CephHost host, String cluster, String user) {
     }
 
     /// Runs a program and returns its outcome, whatever the exit code, unless it has timed out.
-    public Ended attempt(StorageTool tool, String... arguments) {
+    public ProgramResult attempt(StorageTool tool, String... arguments) {
         return attempt(tool, List.of(arguments), host.patience().multipliedBy(2));
     }
 
-    private Ended attempt(StorageTool tool, List<String> arguments, Duration limit) {
+    private ProgramResult attempt(StorageTool tool, List<String> arguments, Duration limit) {
         var seconds = host.patience().toSeconds();
         var all = new ArrayList<>(identity());
         all.addAll(
@@ -97,7 +97,7 @@ public record CephClient(CephHost host, String cluster, String user) {
                                 "--rados_osd_op_timeout=" + seconds));
         all.addAll(arguments);
         var ended = host.attempt(tool, all, limit);
-        if (!ended.well() && TIMED_OUT.matcher(ended.errors()).find()) {
+        if (!ended.succeeded() && TIMED_OUT.matcher(ended.errors()).find()) {
             throw host.silence(tool);
         }
         return ended;

@@ -2,9 +2,9 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.runtime.HostProgram;
-import dev.pileus.runtime.HostProgram.Ended;
 import dev.pileus.runtime.storage.StorageTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
     /// Runs a program and returns its outcome, whatever the exit code.
     ///
     /// @throws ApiException 503 if it exceeds the limit
-    public Ended attempt(StorageTool tool, List<String> arguments, Duration limit) {
+    public ProgramResult attempt(StorageTool tool, List<String> arguments, Duration limit) {
         StorageTool.obstacle(tool)
                 .ifPresent(why -> {
                     throw new ApiException(500, "Cannot use the storage pool: " + why);
@@ -72,8 +72,8 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
     }
 
     /// Returns the standard output of a program that has succeeded, and throws its error otherwise.
-    public static String output(StorageTool tool, Ended ended) {
-        if (ended.well()) {
+    public static String output(StorageTool tool, ProgramResult ended) {
+        if (ended.succeeded()) {
             return ended.output();
         }
         // Strips the timestamped log lines that Ceph's programs mix into their error output.

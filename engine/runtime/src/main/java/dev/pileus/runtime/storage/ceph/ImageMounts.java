@@ -162,7 +162,8 @@ final class ImageMounts {
         if (!usable) {
             mapping.abort();
         }
-        if (mounted && !host.attempt(UMOUNT, List.of(point.toString()), FLUSHED_WITHIN).well()) {
+        if (mounted
+                && !host.attempt(UMOUNT, List.of(point.toString()), FLUSHED_WITHIN).succeeded()) {
             throw inUse(point);
         }
         // Deletes the mount point, which also removes the copies of the mount in other mount

@@ -58,7 +58,7 @@ final class KernelMapper implements ImageMapper {
                                 .map(device ->
                                         images.client()
                                                 .attempt(RBD, "unmap", device.toString())
-                                                .well())
+                                                .succeeded())
                                 .orElse(true));
     }
 

@@ -77,7 +77,7 @@ final class OsdPool {
                             "0",
                             "--image-feature",
                             "layering");
-            if (!ended.well() && !images.names().contains(marker())) {
+            if (!ended.succeeded() && !images.names().contains(marker())) {
                 CephHost.output(RBD, ended);
             }
         }
@@ -150,7 +150,7 @@ final class OsdPool {
                                 name,
                                 name,
                                 "--yes-i-really-really-mean-it");
-                if (ended.well()) {
+                if (ended.succeeded()) {
                     return;
                 }
                 LOG.warn("The empty OSD pool {} stays: {}", name, ended.errors().strip());

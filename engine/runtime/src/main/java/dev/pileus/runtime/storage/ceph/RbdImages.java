@@ -181,7 +181,7 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
                                 .toArray(String[]::new));
         // Recognizes a missing image by the message, since a missing pool, keyring or configuration
         // gives the same exit code.
-        if (!ended.well()
+        if (!ended.succeeded()
                 && ended.errors()
                         .lines()
                         .anyMatch(

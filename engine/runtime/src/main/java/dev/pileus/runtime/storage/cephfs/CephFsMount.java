@@ -81,7 +81,7 @@ record CephFsMount(CephClient client, CephFsKeys keys, String directory, Path po
                                 "--absolute-names",
                                 "--name=ceph.dir.rbytes",
                                 point);
-        return ended.well() || !DEAD.matcher(ended.errors()).find();
+        return ended.succeeded() || !DEAD.matcher(ended.errors()).find();
     }
 
     /// Returns the number by which Ceph knows this client.

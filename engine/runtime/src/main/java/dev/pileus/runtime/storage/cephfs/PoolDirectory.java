@@ -93,7 +93,7 @@ record PoolDirectory(CephClient client, CephFsKeys keys, CephFsMount root) {
         client.createPool(meta, keys.placementGroups());
         client.createPool(data, keys.placementGroups());
         var ended = client.attempt(CEPH, "fs", "new", keys.fileSystem(), meta, data);
-        if (!ended.well() && !hasFileSystem()) {
+        if (!ended.succeeded() && !hasFileSystem()) {
             CephHost.output(CEPH, ended);
         }
         if (!CephHost.await(

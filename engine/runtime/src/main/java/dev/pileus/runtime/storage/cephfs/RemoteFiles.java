@@ -1,6 +1,6 @@
 package dev.pileus.runtime.storage.cephfs;
 
-import dev.pileus.runtime.HostProgram.Ended;
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.ceph.CephHost;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ record RemoteFiles(CephHost host) {
 
     /// Runs a program of coreutils, and returns whether it has succeeded.
     boolean succeeds(String program, Object... arguments) {
-        return attempt(new StorageTool(program, "coreutils"), arguments).well();
+        return attempt(new StorageTool(program, "coreutils"), arguments).succeeded();
     }
 
     /// Runs a program with the long timeout, for work that grows with the number of files.
@@ -93,12 +93,12 @@ record RemoteFiles(CephHost host) {
                 "+");
     }
 
-    Ended attempt(StorageTool tool, Object... arguments) {
+    ProgramResult attempt(StorageTool tool, Object... arguments) {
         return host.attempt(tool, words(arguments), host.patience().multipliedBy(3));
     }
 
-    private static boolean isOnlyMissing(Ended ended) {
-        return !ended.well()
+    private static boolean isOnlyMissing(ProgramResult ended) {
+        return !ended.succeeded()
                 && !ended.errors().isBlank()
                 && ended.errors()
                         .lines()

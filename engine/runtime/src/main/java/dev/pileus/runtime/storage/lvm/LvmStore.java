@@ -101,7 +101,7 @@ record LvmStore(String group, String thinPool) implements LabelStore {
         unused.forEach(id -> command.add(name(id)));
         var ended = LVM.attempt(command.toArray(String[]::new));
         var destroyed = new HashSet<>(unused);
-        if (!ended.well()) {
+        if (!ended.succeeded()) {
             LOG.info(
                     "Cannot remove all deleted volumes of {} yet: {}",
                     group,
@@ -128,7 +128,7 @@ record LvmStore(String group, String thinPool) implements LabelStore {
     ///
     /// @return false if it is in use
     boolean deactivate(String id) {
-        return LVM.attempt("lvchange", "--activate=n", name(id)).well();
+        return LVM.attempt("lvchange", "--activate=n", name(id)).succeeded();
     }
 
     void extend(String id, long bytes) {

@@ -49,7 +49,7 @@ final class Zfs {
 
     /// Returns whether the host's tools are those of zfs-fuse, which lack options and properties.
     static boolean isFuse() {
-        return HostProgram.find("zfs-fuse").isPresent() && !ZFS.attempt("version").well();
+        return HostProgram.find("zfs-fuse").isPresent() && !ZFS.attempt("version").succeeded();
     }
 
     static boolean isImported(String zpool) {
@@ -61,10 +61,10 @@ final class Zfs {
     /// @throws ApiException 500 if that is unknown
     static boolean exists(String dataset) {
         var ended = ZFS.attempt("list", "-H", "-o", "name", dataset);
-        if (!ended.well() && !ended.errors().contains("does not exist")) {
+        if (!ended.succeeded() && !ended.errors().contains("does not exist")) {
             throw new ApiException(500, "zfs failed: " + ended.errors().strip());
         }
-        return ended.well();
+        return ended.succeeded();
     }
 
     /// Reads properties of a dataset.
