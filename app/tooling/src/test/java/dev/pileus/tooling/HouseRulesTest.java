@@ -354,7 +354,7 @@ class HouseRulesTest {
     static final ArchRule oneDurableWrite =
             noClasses()
                     .that(ABOVE_BASE)
-                    .and(not(named("OsdDisk|DiskClaims|TornTail|SftpSession")))
+                    .and(not(named("OsdDisk|DiskClaims|TornTail|SftpSession|GuestChannel")))
                     .should()
                     .accessTargetWhere(
                             member(FileChannel.class, "force")

@@ -1,6 +1,6 @@
 package dev.pileus.server;
 
-import dev.pileus.client.Pause;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.evacuation.LoadShedding;
 import dev.pileus.domain.evacuation.MemberLoad;
 import dev.pileus.domain.evacuation.RebalanceMove;
@@ -33,7 +33,7 @@ final class RebalanceWiring {
                         new LoadShedding.Host(
                                 () -> MemberLoad.of(resources.resources()),
                                 instances.containers,
-                                Pause::of),
+                                Retry::pause),
                         move,
                         time);
         rounds =
