@@ -10,11 +10,7 @@ import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /// Reads a cluster once, without events or polling, and probes every member that is not offline.
 public final class FreshImage {
@@ -151,7 +147,7 @@ public final class FreshImage {
 
     private void read(Part part) {
         try {
-            var change = fetch(part);
+            var change = PartReads.fetch(source, part);
             board.change(draft -> {
                 change.accept(draft);
                 draft.read(part);
@@ -159,43 +155,6 @@ public final class FreshImage {
         } catch (TroubleException failure) {
             board.change(draft -> draft.unread(part, failure.trouble().words()));
         }
-    }
-
-    private Consumer<ClusterImageDraft> fetch(Part part) {
-        return switch (part) {
-            case SERVER -> {
-                var server = source.server();
-                var cluster = Readers.clusterOf(source, server);
-                yield set(server, ClusterImageDraft::server)
-                        .andThen(set(cluster, ClusterImageDraft::cluster));
-            }
-            case MEMBERS -> throw new IllegalArgumentException("The members are read first");
-            case GROUPS -> set(source.groups(), ClusterImageDraft::groups);
-            case INSTANCES ->
-                    set(source.instances(UnaryOperator.identity()), ClusterImageDraft::instances);
-            case OPERATIONS -> set(source.operations(), ClusterImageDraft::operations);
-            case WARNINGS -> set(source.warnings(), ClusterImageDraft::warnings);
-            case CERTIFICATES -> set(source.certificates(), ClusterImageDraft::certificates);
-            case POOLS -> define(source.pools(), ClusterDefinitions::withPools);
-            case NETWORKS -> define(source.networks(), ClusterDefinitions::withNetworks);
-            case IMAGES -> {
-                var holders = source.imageHolders();
-                yield define(
-                        source.images(), (before, images) -> before.withImages(images, holders));
-            }
-            case PROFILES -> define(source.profiles(), ClusterDefinitions::withProfiles);
-            case PROJECTS -> define(source.projects(), ClusterDefinitions::withProjects);
-        };
-    }
-
-    private static <T> Consumer<ClusterImageDraft> set(
-            T value, BiConsumer<ClusterImageDraft, T> setter) {
-        return draft -> setter.accept(draft, value);
-    }
-
-    private static <T> Consumer<ClusterImageDraft> define(
-            T value, BiFunction<ClusterDefinitions, T, ClusterDefinitions> change) {
-        return draft -> draft.definitions(before -> change.apply(before, value));
     }
 
     private interface Job {

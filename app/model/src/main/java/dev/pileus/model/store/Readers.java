@@ -1,6 +1,5 @@
 package dev.pileus.model.store;
 
-import dev.pileus.api.Cluster;
 import dev.pileus.api.Server;
 import dev.pileus.model.store.LiveCluster.LinkWatch;
 import dev.pileus.model.store.Trouble.TroubleException;
@@ -9,6 +8,7 @@ import dev.pileus.model.store.internal.ApiObserver;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -110,51 +109,13 @@ final class Readers implements AutoCloseable {
     }
 
     private void addParts() {
-        add(Part.SERVER, this::readServer);
+
         add(Part.MEMBERS, intervals::members, this::readMembers, this::membersUnread);
         add(Part.INSTANCES, instances::untilNextList, instances::read, (draft, trouble) -> {});
         add(Part.OPERATIONS, this::readOperations);
-        add(
-                Part.GROUPS,
-                () -> {
-                    var groups = source.groups();
-                    return draft -> draft.groups(groups);
-                });
-        add(
-                Part.WARNINGS,
-                () -> {
-                    var warnings = source.warnings();
-                    return draft -> draft.warnings(warnings);
-                });
-        add(
-                Part.CERTIFICATES,
-                () -> {
-                    var certificates = source.certificates();
-                    return draft -> draft.certificates(certificates);
-                });
-        define(Part.POOLS, source::pools, ClusterDefinitions::withPools);
-        define(Part.NETWORKS, source::networks, ClusterDefinitions::withNetworks);
-        add(
-                Part.IMAGES,
-                () -> {
-                    var images = source.images();
-                    var holders = source.imageHolders();
-                    return draft -> draft.definitions(before -> before.withImages(images, holders));
-                });
-        define(Part.PROFILES, source::profiles, ClusterDefinitions::withProfiles);
-        define(Part.PROJECTS, source::projects, ClusterDefinitions::withProjects);
-    }
-
-    private <T> void define(
-            Part part,
-            Supplier<List<T>> read,
-            BiFunction<ClusterDefinitions, List<T>, ClusterDefinitions> change) {
-        add(
-                part,
-                () -> {
-                    var values = read.get();
-                    return draft -> draft.definitions(before -> change.apply(before, values));
-                });
+        for (var part : EnumSet.complementOf(EnumSet.copyOf(parts.keySet()))) {
+            add(part, () -> PartReads.fetch(source, part));
+        }
     }
 
     private void add(Part part, Supplier<Consumer<ClusterImageDraft>> read) {
@@ -184,29 +145,6 @@ final class Readers implements AutoCloseable {
             if (part == Part.MEMBERS && intervals.headStart().isZero()) {
                 readRest();
             }
-        }
-    }
-
-    private Consumer<ClusterImageDraft> readServer() {
-        var server = source.server();
-        var cluster = clusterOf(source, server);
-        return draft -> {
-            draft.server(server);
-            draft.cluster(cluster);
-        };
-    }
-
-    /// Reads `/1.0/cluster`. If access is denied, takes the name and the clustered flag from the
-    /// server's environment, since not every server shows that endpoint to a restricted client.
-    static Cluster clusterOf(ClusterSource source, Server server) {
-        try {
-            return source.cluster();
-        } catch (TroubleException failure) {
-            if (!(failure.trouble() instanceof Trouble.NotTrusted) || !server.isTrusted()) {
-                throw failure;
-            }
-            var environment = server.environment();
-            return new Cluster(environment.serverName(), environment.serverClustered(), List.of());
         }
     }
 
