@@ -36,6 +36,7 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import java.io.FileDescriptor;
+import dev.pileus.model.resource.internal.ResourceKind;
 import java.io.IOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
@@ -233,6 +234,8 @@ class HouseRulesTest {
             return false;
         }
         return called.equals("CertificateReplacement.run")
+                || (owner.isAssignableTo(ResourceKind.class)
+                        && access.getName().matches("update|delete"))
                 || (owner.getName().matches("dev\\.pileus\\.client\\..*Calls")
                         && !access.getName().matches(READS));
     }

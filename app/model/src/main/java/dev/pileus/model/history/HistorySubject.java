@@ -96,9 +96,13 @@ public record HistorySubject(Kind kind, String project, String name) {
         return path.length() <= FIRST_SEGMENT ? server() : inCollection(path, project);
     }
 
+    static Kind kindOf(String collection) {
+        return COLLECTIONS.getOrDefault(collection, Kind.OTHER);
+    }
+
     private static HistorySubject inCollection(String path, String project) {
         var segments = List.of(path.substring(FIRST_SEGMENT).split("/", 2));
-        var kind = COLLECTIONS.getOrDefault(segments.getFirst(), Kind.OTHER);
+        var kind = kindOf(segments.getFirst());
         var name = segments.size() > 1 ? segments.getLast() : "";
         if (kind == Kind.STORAGE_POOL && name.contains(VOLUMES)) {
             return new HistorySubject(Kind.VOLUME, project, name.replace(VOLUMES + "custom/", "/"));

@@ -4,25 +4,27 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
-import dev.pileus.api.Network;
-import dev.pileus.api.Profile;
-import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
-import dev.pileus.api.StoragePool;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One kind of entity whose changes the history records, such as instances or profiles, with the
 /// function that flattens an entity into keys and values.
@@ -46,61 +48,77 @@ record SubjectValues<T>(
                             + "|core\\.(bgp_routerid|syslog_socket)|maas\\.machine|network\\.ovs.*");
 
     static final List<SubjectValues<?>> ALL =
-            List.of(
-                    new SubjectValues<Server>(
-                            Kind.SERVER,
-                            Part.SERVER,
-                            image -> List.of(image.server()),
-                            _ -> HistorySubject.server(),
-                            SubjectValues::server),
-                    new SubjectValues<ClusterMember>(
-                            Kind.MEMBER,
-                            Part.MEMBERS,
-                            image -> image.members().stream().map(MemberImage::member).toList(),
-                            one -> HistorySubject.member(one.serverName()),
-                            SubjectValues::member),
-                    new SubjectValues<ClusterGroup>(
-                            Kind.GROUP,
-                            Part.GROUPS,
-                            ClusterImage::groups,
-                            one -> HistorySubject.keyed(Kind.GROUP, "", one.name()),
-                            one -> flat(one.description(), one.config(), Map.of())),
-                    new SubjectValues<Project>(
-                            Kind.PROJECT,
-                            Part.PROJECTS,
-                            image -> image.definitions().projects(),
-                            one -> HistorySubject.keyed(Kind.PROJECT, "", one.name()),
-                            one -> flat(one.description(), one.config(), Map.of())),
-                    new SubjectValues<Profile>(
-                            Kind.PROFILE,
-                            Part.PROFILES,
-                            image -> image.definitions().profiles(),
-                            one -> HistorySubject.keyed(Kind.PROFILE, one.project(), one.name()),
-                            one -> flat(one.description(), one.config(), one.devices())),
-                    new SubjectValues<Network>(
-                            Kind.NETWORK,
-                            Part.NETWORKS,
-                            image -> image.definitions().networks(),
-                            one -> HistorySubject.keyed(Kind.NETWORK, one.project(), one.name()),
-                            one -> flat(one.description(), one.config(), Map.of())),
-                    new SubjectValues<StoragePool>(
-                            Kind.STORAGE_POOL,
-                            Part.POOLS,
-                            image -> image.definitions().pools(),
-                            one -> HistorySubject.keyed(Kind.STORAGE_POOL, "", one.name()),
-                            one -> flat(one.description(), one.config(), Map.of())),
-                    new SubjectValues<Certificate>(
-                            Kind.CERTIFICATE,
-                            Part.CERTIFICATES,
-                            ClusterImage::certificates,
-                            one -> HistorySubject.keyed(Kind.CERTIFICATE, "", one.fingerprint()),
-                            SubjectValues::certificate),
-                    new SubjectValues<Instance>(
-                            Kind.INSTANCE,
-                            Part.INSTANCES,
-                            ClusterImage::instances,
-                            one -> HistorySubject.keyed(Kind.INSTANCE, one.project(), one.name()),
-                            SubjectValues::instance));
+            Stream.<List<SubjectValues<?>>>of(
+                            List.of(
+                                    new SubjectValues<Server>(
+                                            Kind.SERVER,
+                                            Part.SERVER,
+                                            image -> List.of(image.server()),
+                                            _ -> HistorySubject.server(),
+                                            SubjectValues::server),
+                                    new SubjectValues<ClusterMember>(
+                                            Kind.MEMBER,
+                                            Part.MEMBERS,
+                                            image ->
+                                                    image.members().stream()
+                                                            .map(MemberImage::member)
+                                                            .toList(),
+                                            one -> HistorySubject.member(one.serverName()),
+                                            SubjectValues::member),
+                                    new SubjectValues<ClusterGroup>(
+                                            Kind.GROUP,
+                                            Part.GROUPS,
+                                            ClusterImage::groups,
+                                            one -> HistorySubject.keyed(Kind.GROUP, "", one.name()),
+                                            one ->
+                                                    flat(
+                                                            one.description(),
+                                                            one.config(),
+                                                            Map.of()))),
+                            resources(),
+                            List.of(
+                                    new SubjectValues<Certificate>(
+                                            Kind.CERTIFICATE,
+                                            Part.CERTIFICATES,
+                                            ClusterImage::certificates,
+                                            one ->
+                                                    HistorySubject.keyed(
+                                                            Kind.CERTIFICATE,
+                                                            "",
+                                                            one.fingerprint()),
+                                            SubjectValues::certificate),
+                                    new SubjectValues<Instance>(
+                                            Kind.INSTANCE,
+                                            Part.INSTANCES,
+                                            ClusterImage::instances,
+                                            one ->
+                                                    HistorySubject.keyed(
+                                                            Kind.INSTANCE,
+                                                            one.project(),
+                                                            one.name()),
+                                            SubjectValues::instance)))
+                    .flatMap(List::stream)
+                    .toList();
+
+    private static List<SubjectValues<?>> resources() {
+        return ResourceKinds.ALL.stream()
+                .<SubjectValues<?>>flatMap(kind -> of(kind).stream())
+                .toList();
+    }
+
+    private static <T> Optional<SubjectValues<T>> of(ResourceKind<?, T, ?> resource) {
+        var kind = HistorySubject.kindOf(resource.descriptor().collection());
+        Function<T, Entity> subject = resource::subject;
+        return resource.history()
+                .map(fields ->
+                        new SubjectValues<>(
+                                kind,
+                                resource.descriptor().part(),
+                                image -> resource.in(image.definitions()),
+                                subject.andThen(one ->
+                                        HistorySubject.keyed(kind, one.project(), one.name())),
+                                fields.andThen(SubjectValues::flat)));
+    }
 
     /// Returns the changed keys between two maps of values, both raw or both masked. An empty map
     /// means that the values are unknown, and yields no changes.
@@ -179,6 +197,11 @@ record SubjectValues<T>(
         values.put("ephemeral", instance.ephemeral() ? "true" : "");
         values.values().removeIf(String::isEmpty);
         return values;
+    }
+
+    private static Map<String, String> flat(SharedConfig fields) {
+        var all = fields.asProfileUpdate();
+        return flat(all.description(), all.config(), all.devices());
     }
 
     private static Map<String, String> flat(

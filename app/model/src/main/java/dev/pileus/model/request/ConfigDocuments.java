@@ -1,14 +1,13 @@
 package dev.pileus.model.request;
 
-import dev.pileus.api.ConfigUpdate;
-import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.members.RoleGuard;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.Entity;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,65 +52,58 @@ public final class ConfigDocuments {
                                                     new ConfigChange.OfInstance(
                                                             subject, update, etag)));
                     case Entity.StoragePool subject ->
-                            new YamlDocument<>(
-                                    ConfigUpdate.class,
-                                    writable(
-                                            () -> server.storagePools().get(subject.name()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfPool(
-                                                            subject, update, etag)));
+                            document(
+                                    ResourceKinds.POOL,
+                                    subject,
+                                    server,
+                                    ConfigChange.OfPool::new,
+                                    send);
                     case Entity.Network subject ->
-                            new YamlDocument<>(
-                                    ConfigUpdate.class,
-                                    writable(
-                                            () ->
-                                                    server.networks()
-                                                            .get(subject.project(), subject.name()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfNetwork(
-                                                            subject, update, etag)));
+                            document(
+                                    ResourceKinds.NETWORK,
+                                    subject,
+                                    server,
+                                    ConfigChange.OfNetwork::new,
+                                    send);
                     case Entity.Profile subject ->
-                            new YamlDocument<>(
-                                    ProfileUpdate.class,
-                                    writable(
-                                            () ->
-                                                    server.profiles()
-                                                            .get(subject.project(), subject.name()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfProfile(
-                                                            subject, update, etag)));
+                            document(
+                                    ResourceKinds.PROFILE,
+                                    subject,
+                                    server,
+                                    ConfigChange.OfProfile::new,
+                                    send);
                     case Entity.Project subject ->
-                            new YamlDocument<>(
-                                    ConfigUpdate.class,
-                                    writable(
-                                            () -> server.projects().get(subject.name()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfProject(
-                                                            subject, update, etag)));
+                            document(
+                                    ResourceKinds.PROJECT,
+                                    subject,
+                                    server,
+                                    ConfigChange.OfProject::new,
+                                    send);
                     case Entity.Image subject ->
-                            new YamlDocument<>(
-                                    ImageUpdate.class,
-                                    writable(
-                                            () ->
-                                                    server.images()
-                                                            .get(
-                                                                    subject.project(),
-                                                                    subject.fingerprint()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfImage(
-                                                            subject, update, etag)));
+                            document(
+                                    ResourceKinds.IMAGE,
+                                    subject,
+                                    server,
+                                    ConfigChange.OfImage::new,
+                                    send);
                     default -> null;
                 });
+    }
+
+    private interface RequestFactory<S, U> {
+        ConfigChange create(S subject, U update, String etag);
+    }
+
+    private static <S extends Entity, U extends Record> YamlDocument<U> document(
+            ResourceKind<S, ?, U> kind,
+            S subject,
+            ServerApi server,
+            RequestFactory<S, U> request,
+            Consumer<ConfigChange> send) {
+        return new YamlDocument<>(
+                kind.descriptor().writable(),
+                () -> kind.read(server, subject),
+                (update, etag) -> send.accept(request.create(subject, update, etag)));
     }
 
     private static <T, U> Supplier<Versioned<U>> writable(

@@ -5,6 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Set;
@@ -27,15 +28,15 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
                                     .update(subject.project(), subject.name(), update, etag),
                             TIMEOUT);
             case ConfigChange.OfPool(var subject, var update, var etag) ->
-                    server.storagePools().update(subject.name(), update, etag);
+                    ResourceKinds.POOL.update(server, subject, update, etag);
             case ConfigChange.OfNetwork(var subject, var update, var etag) ->
-                    server.networks().update(subject.project(), subject.name(), update, etag);
+                    ResourceKinds.NETWORK.update(server, subject, update, etag);
             case ConfigChange.OfProfile(var subject, var update, var etag) ->
-                    server.profiles().update(subject.project(), subject.name(), update, etag);
+                    ResourceKinds.PROFILE.update(server, subject, update, etag);
             case ConfigChange.OfProject(var subject, var update, var etag) ->
-                    server.projects().update(subject.name(), update, etag);
+                    ResourceKinds.PROJECT.update(server, subject, update, etag);
             case ConfigChange.OfImage(var subject, var update, var etag) ->
-                    server.images().update(subject.project(), subject.fingerprint(), update, etag);
+                    ResourceKinds.IMAGE.update(server, subject, update, etag);
         }
     }
 

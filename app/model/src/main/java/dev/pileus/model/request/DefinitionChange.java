@@ -4,6 +4,8 @@ import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.ProfileOrProject;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import java.util.List;
@@ -101,6 +103,6 @@ public sealed interface DefinitionChange extends ChangeRequest {
     }
 
     private static boolean isOfCluster(Entity entity) {
-        return entity instanceof Entity.StoragePool || entity instanceof Entity.Project;
+        return ResourceKinds.of(entity).filter(ResourceKind::isClusterWide).isPresent();
     }
 }

@@ -11,8 +11,12 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.edits.internal.SharedResource.Impact;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.SharedConfig;
+import dev.pileus.model.resource.internal.SharedKind;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -38,7 +42,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param doubts why the list of users may be incomplete
 public record SharedEdit(
-        SharedWrite write, List<User> users, List<Doubt> doubts, List<Remark> obstacles)
+        SharedWrite<?, ?, ?> write, List<User> users, List<Doubt> doubts, List<Remark> obstacles)
         implements StepPlan {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
     private static final int NAMED = 6;
@@ -82,27 +86,31 @@ public record SharedEdit(
     /// Plans the replacement of a configuration; empty if it is known that no instance uses it.
     ///
     /// @param etag of the version that was edited; may be empty
-    public static Optional<SharedEdit> of(
-            SharedResource resource, SharedConfig wanted, String etag, ClusterImage image) {
-        var before = resource.in(image).orElse(wanted);
+    public static <S extends Entity, T, U extends Record> Optional<SharedEdit> of(
+            SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
+        var wanted = kind.toFields(update);
+        var before = kind.find(subject, image.definitions()).map(kind::fields).orElse(wanted);
         var plan =
                 of(
-                        new SharedWrite(
-                                resource,
+                        new SharedWrite<>(
+                                kind,
+                                subject,
                                 before.changesTo(wanted),
                                 Optional.of(new Versioned<>(before, etag))),
                         image);
         return plan.users.isEmpty() && plan.doubts.isEmpty() ? Optional.empty() : Optional.of(plan);
     }
 
-    private static SharedEdit of(SharedWrite write, ClusterImage image) {
-        var resource = write.resource();
+    private static <S extends Entity, T> SharedEdit of(
+            SharedWrite<S, T, ?> write, ClusterImage image) {
+        var kind = write.kind();
+        var subject = write.subject();
         var users =
-                resource.users(image).stream()
+                kind.users(subject, image).stream()
                         .map(one ->
                                 new User(
                                         InstanceKey.of(one),
-                                        resource.impacts(one, write.changes(), image)))
+                                        kind.impacts(subject, one, write.changes(), image)))
                         .sorted(
                                 Comparator.comparing((User user) -> !user.isDisrupted())
                                         .thenComparing(
@@ -110,28 +118,26 @@ public record SharedEdit(
                                                 NaturalOrder.IGNORING_CASE))
                         .toList();
         var obstacle =
-                resource.in(image)
+                kind.find(subject, image.definitions())
+                        .map(kind::fields)
                         .map(write::conflict)
                         .orElseGet(() ->
-                                Optional.of(
-                                        Phrase.of(
-                                                "config.shared.unlisted",
-                                                resource.subject().name())));
+                                Optional.of(Phrase.of("config.shared.unlisted", subject.name())));
         return new SharedEdit(
                 write,
                 users,
-                doubts(resource, image),
+                doubts(write, image),
                 obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
     }
 
-    private static List<Doubt> doubts(SharedResource resource, ClusterImage image) {
+    private static List<Doubt> doubts(SharedWrite<?, ?, ?> write, ClusterImage image) {
         var doubts = new ArrayList<Doubt>();
         // Only the resources of the default project have users in other projects.
-        if (image.isRestricted() && resource.subject().project().equals(Project.DEFAULT)) {
+        if (image.isRestricted() && write.subject().project().equals(Project.DEFAULT)) {
             doubts.add(new Doubt.Restricted());
         }
         Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);
-        resource.parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
+        write.kind().parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
         // A server may list the instances of an unreachable member without their devices.
         var unread =
                 image.instances().stream()
@@ -147,7 +153,7 @@ public record SharedEdit(
     }
 
     public Entity subject() {
-        return write.resource().subject();
+        return write.subject();
     }
 
     public boolean isUndo() {
@@ -179,9 +185,31 @@ public record SharedEdit(
         var step = steps().getFirst();
         return Stream.concat(
                         write.changes().stream()
-                                .flatMap(change -> change.rows(step, messages).stream()),
+                                .flatMap(change -> differences(change, step, messages)),
                         users.stream().map(user -> user.row(messages)))
                 .toList();
+    }
+
+    /// Returns one row for each value that differs, with secrets hidden.
+    private static Stream<PlanSheet.Row> differences(
+            FieldChange change, Step step, Messages messages) {
+        return change.keys().stream()
+                .map(key -> {
+                    var name = change.field().name() + (key.isEmpty() ? "" : "." + key);
+                    var values =
+                            Phrase.of(
+                                    "settings.plan.values",
+                                    shown(name, change.before().getOrDefault(key, "")),
+                                    shown(name, change.after().getOrDefault(key, "")));
+                    return new PlanSheet.Row(
+                            step, name, messages.text(values), "", "", "", Tone.OK);
+                });
+    }
+
+    private static Phrase shown(String key, String value) {
+        return SecretSettings.isSecret(key, value)
+                ? Phrase.of("settings.value.secret")
+                : SecretValues.shown("", value);
     }
 
     @Override
@@ -249,7 +277,7 @@ public record SharedEdit(
 
     private Optional<SharedConfig> stored(ServerApi server) {
         try {
-            return Optional.of(write.resource().read(server).value());
+            return Optional.of(write.read(server));
         } catch (ClientException unread) {
             LOG.warn("{} could not be read after its edit", subject().name(), unread);
             return Optional.empty();

@@ -3,6 +3,10 @@ package dev.pileus.model.edits.internal;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.SharedConfig;
+import dev.pileus.model.resource.internal.SharedKind;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +15,11 @@ import java.util.Optional;
 ///
 /// @param base the version that an edit replaces as a whole; empty for an undo, which needs only
 ///   its own fields to be untouched
-public record SharedWrite(
-        SharedResource resource, List<FieldChange> changes, Optional<Versioned<SharedConfig>> base)
+public record SharedWrite<S extends Entity, T, U extends Record>(
+        SharedKind<S, T, U> kind,
+        S subject,
+        List<FieldChange> changes,
+        Optional<Versioned<SharedConfig>> base)
         implements StepPlan.Task {
     public SharedWrite {
         changes = List.copyOf(changes);
@@ -20,15 +27,22 @@ public record SharedWrite(
 
     @Override
     public void run(ServerApi server) {
-        var present = resource.read(server);
-        if (base.filter(planned -> !matches(planned, present)).isPresent()) {
+        var present = kind.get(server, subject);
+        var fields = kind.fields(present.value());
+        if (base.filter(planned -> !matches(planned, new Versioned<>(fields, present.etag())))
+                .isPresent()) {
             throw new StepPlan.FailedException(Phrase.of("config.shared.outdated"));
         }
-        var conflict = conflict(present.value());
+        var conflict = conflict(fields);
         if (conflict.isPresent()) {
             throw new StepPlan.FailedException(conflict.get());
         }
-        resource.write(server, present.value().with(changes), present.etag());
+        kind.update(server, subject, kind.fromFields(fields.with(changes)), present.etag());
+    }
+
+    /// Reads the stored configuration; blocks.
+    SharedConfig read(ServerApi server) {
+        return kind.toFields(kind.read(server, subject).value());
     }
 
     /// Compares both parts: the ETag tells what the user has edited, and the value what the plan
@@ -49,9 +63,10 @@ public record SharedWrite(
     /// Returns the write that undoes this one.
     ///
     /// @param stored the result, in which the server has replaced values such as `auto`
-    SharedWrite reversed(SharedConfig stored) {
-        return new SharedWrite(
-                resource,
+    SharedWrite<S, T, U> reversed(SharedConfig stored) {
+        return new SharedWrite<>(
+                kind,
+                subject,
                 changes.stream()
                         .map(change ->
                                 new FieldChange(

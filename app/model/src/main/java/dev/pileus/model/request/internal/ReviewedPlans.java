@@ -1,14 +1,11 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.edits.internal.SharedConfig;
 import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.edits.internal.SharedNetwork;
-import dev.pileus.model.edits.internal.SharedPool;
-import dev.pileus.model.edits.internal.SharedProfile;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
 
@@ -29,11 +26,11 @@ public final class ReviewedPlans {
     private static Optional<SharedEdit> shared(ConfigChange change, ClusterImage image) {
         return switch (change) {
             case ConfigChange.OfProfile(var subject, var update, var etag) ->
-                    SharedEdit.of(new SharedProfile(subject), SharedConfig.of(update), etag, image);
+                    SharedEdit.of(ResourceKinds.PROFILE, subject, update, etag, image);
             case ConfigChange.OfNetwork(var subject, var update, var etag) ->
-                    SharedEdit.of(new SharedNetwork(subject), SharedConfig.of(update), etag, image);
+                    SharedEdit.of(ResourceKinds.NETWORK, subject, update, etag, image);
             case ConfigChange.OfPool(var subject, var update, var etag) ->
-                    SharedEdit.of(new SharedPool(subject), SharedConfig.of(update), etag, image);
+                    SharedEdit.of(ResourceKinds.POOL, subject, update, etag, image);
             default -> Optional.empty();
         };
     }

@@ -1,4 +1,4 @@
-package dev.pileus.model.edits.internal;
+package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
@@ -54,12 +54,12 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
     }
 
     /// Returns a field's value; empty if it is not set.
-    Map<String, String> get(Field field) {
+    public Map<String, String> get(Field field) {
         return fields.getOrDefault(field, Map.of());
     }
 
     /// Returns what must change to arrive at `after`, devices first.
-    List<FieldChange> changesTo(SharedConfig after) {
+    public List<FieldChange> changesTo(SharedConfig after) {
         return Stream.concat(fields.keySet().stream(), after.fields.keySet().stream())
                 .distinct()
                 .filter(field -> !get(field).equals(after.get(field)))
@@ -68,7 +68,7 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
                 .toList();
     }
 
-    SharedConfig with(List<FieldChange> changes) {
+    public SharedConfig with(List<FieldChange> changes) {
         var changed = new HashMap<>(fields);
         changes.forEach(change -> changed.put(change.field(), change.after()));
         changed.values().removeIf(Map::isEmpty);
@@ -80,7 +80,7 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
                 text(get(DESCRIPTION)), section(Section.CONFIG, SharedConfig::text));
     }
 
-    ProfileUpdate asProfileUpdate() {
+    public ProfileUpdate asProfileUpdate() {
         var plain = asConfigUpdate();
         return new ProfileUpdate(
                 plain.description(), plain.config(), section(Section.DEVICES, keys -> keys));

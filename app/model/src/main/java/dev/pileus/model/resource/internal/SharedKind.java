@@ -1,37 +1,42 @@
-package dev.pileus.model.edits.internal;
+package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.Instance;
-import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// A resource whose configuration reaches the instances that use it. Each kind implements this as a
-/// record, and gets its plan, conflict check and undo from [SharedEdit].
-public interface SharedResource {
-    Entity subject();
+/// A kind whose configuration reaches the instances that use it. Its edits get a plan that names
+/// those instances, a conflict check and an undo.
+public interface SharedKind<S extends Entity, T, U extends Record> extends ResourceKind<S, T, U> {
+    SharedConfig toFields(U update);
 
-    /// Returns the parts of an image, besides the instances, that the other methods read.
-    List<UnreadPart.Part> parts();
+    U fromFields(SharedConfig fields);
 
-    /// Returns the configuration in an image; empty if the resource is not listed.
-    Optional<SharedConfig> in(ClusterImage image);
-
-    List<Instance> users(ClusterImage image);
+    List<Instance> users(S subject, ClusterImage image);
 
     /// Returns what the changes do to one of the [#users]; empty if they do not reach it.
-    List<Impact> impacts(Instance user, List<FieldChange> changes, ClusterImage image);
+    List<Impact> impacts(S subject, Instance user, List<FieldChange> changes, ClusterImage image);
 
-    /// Reads the configuration from the server; blocks.
-    Versioned<SharedConfig> read(ServerApi server);
+    /// Returns the parts of an image, besides the instances, that the other methods read.
+    default List<UnreadPart.Part> parts() {
+        return isClusterWide()
+                ? List.of(descriptor().part())
+                : List.of(descriptor().part(), UnreadPart.Part.PROJECTS);
+    }
 
-    /// Replaces the configuration if the ETag still matches; blocks.
-    void write(ServerApi server, SharedConfig config, String etag);
+    default SharedConfig fields(T resource) {
+        return toFields(writable(resource));
+    }
+
+    @Override
+    default Optional<Function<T, SharedConfig>> history() {
+        return Optional.of(this::fields);
+    }
 
     /// One effect of an edit on an instance.
     ///

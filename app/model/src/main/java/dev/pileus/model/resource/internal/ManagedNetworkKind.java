@@ -1,52 +1,95 @@
-package dev.pileus.model.edits.internal;
+package dev.pileus.model.resource.internal;
 
+import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.edits.internal.SharedResource.Impact;
+import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /// A network, and what its edit does to instances.
-public record SharedNetwork(Entity.Network subject) implements SharedResource {
+public final class ManagedNetworkKind implements SharedKind<Entity.Network, Network, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile("user\\..*|dns\\.(domain|search|zone\\..*)|ipv[46]\\.dhcp\\.expiry");
 
+    ManagedNetworkKind() {}
+
     @Override
-    public List<UnreadPart.Part> parts() {
-        return List.of(UnreadPart.Part.NETWORKS, UnreadPart.Part.PROJECTS);
+    public Descriptor<Entity.Network, ConfigUpdate> descriptor() {
+        return new Descriptor<>(
+                Entity.Network.class,
+                ConfigUpdate.class,
+                "network",
+                "networks",
+                "network",
+                UnreadPart.Part.NETWORKS,
+                "features.networks");
     }
 
     @Override
-    public Optional<SharedConfig> in(ClusterImage image) {
-        return image.definitions()
-                .network(subject.project(), subject.name())
-                .map(found -> SharedConfig.of(found.writable()));
+    public Entity.Network subject(Network network) {
+        return new Entity.Network(network.project(), network.name());
     }
 
     @Override
-    public Versioned<SharedConfig> read(ServerApi server) {
-        var present = server.networks().get(subject.project(), subject.name());
-        return new Versioned<>(SharedConfig.of(present.value().writable()), present.etag());
+    public ConfigUpdate writable(Network network) {
+        return network.writable();
     }
 
     @Override
-    public void write(ServerApi server, SharedConfig config, String etag) {
-        server.networks().update(subject.project(), subject.name(), config.asConfigUpdate(), etag);
+    public List<Network> in(ClusterDefinitions definitions) {
+        return definitions.networks();
+    }
+
+    @Override
+    public List<Network> list(ClusterSource source) {
+        return source.networks();
+    }
+
+    @Override
+    public Versioned<Network> get(ServerApi server, Entity.Network subject) {
+        return server.networks().get(subject.project(), subject.name());
+    }
+
+    @Override
+    public void update(ServerApi server, Entity.Network subject, ConfigUpdate update, String etag) {
+        server.networks().update(subject.project(), subject.name(), update, etag);
+    }
+
+    @Override
+    public void delete(ServerApi server, Entity.Network subject) {
+        server.networks().delete(subject.project(), subject.name());
+    }
+
+    @Override
+    public List<String> usedBy(Network network) {
+        return network.usedBy();
+    }
+
+    @Override
+    public SharedConfig toFields(ConfigUpdate update) {
+        return SharedConfig.of(update);
+    }
+
+    @Override
+    public ConfigUpdate fromFields(SharedConfig fields) {
+        return fields.asConfigUpdate();
     }
 
     /// Returns the instances on this network, and on those that have it as their uplink or parent.
     @Override
-    public List<Instance> users(ClusterImage image) {
+    public List<Instance> users(Entity.Network subject, ClusterImage image) {
         var reached = new HashSet<>(Set.of(subject));
         int known;
         do {
@@ -88,7 +131,8 @@ public record SharedNetwork(Entity.Network subject) implements SharedResource {
     }
 
     @Override
-    public List<Impact> impacts(Instance user, List<FieldChange> changes, ClusterImage image) {
+    public List<Impact> impacts(
+            Entity.Network subject, Instance user, List<FieldChange> changes, ClusterImage image) {
         return Impact.ofKeys(changes, HARMLESS, Phrase.of("config.impact.network", subject.name()));
     }
 }

@@ -1,51 +1,101 @@
-package dev.pileus.model.edits.internal;
+package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.Profile;
+import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.edits.internal.SharedConfig.Field;
-import dev.pileus.model.edits.internal.SharedConfig.Section;
-import dev.pileus.model.edits.internal.SharedResource.Impact;
+import dev.pileus.model.resource.internal.SharedConfig.Field;
+import dev.pileus.model.resource.internal.SharedConfig.Section;
+import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A profile, and what its edit does to instances.
-public record SharedProfile(Entity.Profile subject) implements SharedResource {
+public final class ProfileKind implements SharedKind<Entity.Profile, Profile, ProfileUpdate> {
     /// Matches the device keys that servers change without detaching the device.
     private static final Pattern LIVE = Pattern.compile("(limits|user)\\..*|size(\\.state)?");
 
+    ProfileKind() {}
+
     @Override
-    public List<UnreadPart.Part> parts() {
-        return List.of(UnreadPart.Part.PROFILES, UnreadPart.Part.PROJECTS);
+    public Descriptor<Entity.Profile, ProfileUpdate> descriptor() {
+        return new Descriptor<>(
+                Entity.Profile.class,
+                ProfileUpdate.class,
+                "profile",
+                "profiles",
+                "profile",
+                UnreadPart.Part.PROFILES,
+                "features.profiles");
     }
 
     @Override
-    public Optional<SharedConfig> in(ClusterImage image) {
-        return image.definitions()
-                .profile(subject.project(), subject.name())
-                .map(found -> SharedConfig.of(found.writable()));
+    public Entity.Profile subject(Profile profile) {
+        return new Entity.Profile(profile.project(), profile.name());
     }
 
     @Override
-    public Versioned<SharedConfig> read(ServerApi server) {
-        var present = server.profiles().get(subject.project(), subject.name());
-        return new Versioned<>(SharedConfig.of(present.value().writable()), present.etag());
+    public ProfileUpdate writable(Profile profile) {
+        return profile.writable();
     }
 
     @Override
-    public void write(ServerApi server, SharedConfig config, String etag) {
-        server.profiles().update(subject.project(), subject.name(), config.asProfileUpdate(), etag);
+    public List<Profile> in(ClusterDefinitions definitions) {
+        return definitions.profiles();
     }
 
     @Override
-    public List<Instance> users(ClusterImage image) {
+    public List<Profile> list(ClusterSource source) {
+        return source.profiles();
+    }
+
+    @Override
+    public Versioned<Profile> get(ServerApi server, Entity.Profile subject) {
+        return server.profiles().get(subject.project(), subject.name());
+    }
+
+    @Override
+    public void update(
+            ServerApi server, Entity.Profile subject, ProfileUpdate update, String etag) {
+        server.profiles().update(subject.project(), subject.name(), update, etag);
+    }
+
+    @Override
+    public void delete(ServerApi server, Entity.Profile subject) {
+        server.profiles().delete(subject.project(), subject.name());
+    }
+
+    @Override
+    public List<String> usedBy(Profile profile) {
+        return profile.usedBy();
+    }
+
+    @Override
+    public boolean isPermanent(Entity subject) {
+        return subject.name().equals(Project.DEFAULT);
+    }
+
+    @Override
+    public SharedConfig toFields(ProfileUpdate update) {
+        return SharedConfig.of(update);
+    }
+
+    @Override
+    public ProfileUpdate fromFields(SharedConfig fields) {
+        return fields.asProfileUpdate();
+    }
+
+    @Override
+    public List<Instance> users(Entity.Profile subject, ClusterImage image) {
         return image.instances().stream()
                 .filter(one -> one.profiles().contains(subject.name()))
                 .filter(one ->
@@ -56,11 +106,12 @@ public record SharedProfile(Entity.Profile subject) implements SharedResource {
     }
 
     @Override
-    public List<Impact> impacts(Instance user, List<FieldChange> changes, ClusterImage image) {
+    public List<Impact> impacts(
+            Entity.Profile subject, Instance user, List<FieldChange> changes, ClusterImage image) {
         var names = user.profiles();
         int position = names.indexOf(subject.name());
-        var below = merged(names.subList(0, position), image);
-        var above = merged(names.subList(position + 1, names.size()), image);
+        var below = merged(subject, names.subList(0, position), image);
+        var above = merged(subject, names.subList(position + 1, names.size()), image);
         above.putAll(SharedConfig.of("", user.config(), user.devices()).fields());
         return changes.stream()
                 .filter(change ->
@@ -73,12 +124,13 @@ public record SharedProfile(Entity.Profile subject) implements SharedResource {
                             effective(change.after(), inherited));
                 })
                 .filter(change -> !change.keys().isEmpty())
-                .map(SharedProfile::impact)
+                .map(ProfileKind::impact)
                 .toList();
     }
 
     /// Returns the fields of some profiles, of which a later one overrides an earlier one.
-    private Map<Field, Map<String, String>> merged(List<String> profiles, ClusterImage image) {
+    private Map<Field, Map<String, String>> merged(
+            Entity.Profile subject, List<String> profiles, ClusterImage image) {
         var fields = new HashMap<Field, Map<String, String>>();
         for (var name : profiles) {
             image.definitions()

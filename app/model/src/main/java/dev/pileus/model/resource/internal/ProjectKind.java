@@ -1,0 +1,83 @@
+package dev.pileus.model.resource.internal;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Project;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterSource;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.UnreadPart;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A project.
+public final class ProjectKind implements ResourceKind<Entity.Project, Project, ConfigUpdate> {
+    ProjectKind() {}
+
+    @Override
+    public Descriptor<Entity.Project, ConfigUpdate> descriptor() {
+        return new Descriptor<>(
+                Entity.Project.class,
+                ConfigUpdate.class,
+                "project",
+                "projects",
+                "project",
+                UnreadPart.Part.PROJECTS,
+                "");
+    }
+
+    @Override
+    public Entity.Project subject(Project project) {
+        return new Entity.Project(project.name());
+    }
+
+    @Override
+    public ConfigUpdate writable(Project project) {
+        return project.writable();
+    }
+
+    @Override
+    public List<Project> in(ClusterDefinitions definitions) {
+        return definitions.projects();
+    }
+
+    @Override
+    public List<Project> list(ClusterSource source) {
+        return source.projects();
+    }
+
+    @Override
+    public Versioned<Project> get(ServerApi server, Entity.Project subject) {
+        return server.projects().get(subject.name());
+    }
+
+    @Override
+    public void update(ServerApi server, Entity.Project subject, ConfigUpdate update, String etag) {
+        server.projects().update(subject.name(), update, etag);
+    }
+
+    @Override
+    public void delete(ServerApi server, Entity.Project subject) {
+        server.projects().delete(subject.name());
+    }
+
+    @Override
+    public List<String> usedBy(Project project) {
+        // The default profile is deleted with the project.
+        return project.usedBy().stream()
+                .filter(url -> !url.split("\\?", 2)[0].equals("/1.0/profiles/default"))
+                .toList();
+    }
+
+    @Override
+    public boolean isPermanent(Entity subject) {
+        return subject.name().equals(Project.DEFAULT);
+    }
+
+    @Override
+    public Optional<Function<Project, SharedConfig>> history() {
+        return Optional.of(project -> SharedConfig.of(project.writable()));
+    }
+}

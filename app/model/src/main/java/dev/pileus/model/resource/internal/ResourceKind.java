@@ -1,0 +1,84 @@
+package dev.pileus.model.resource.internal;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterSource;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.UnreadPart;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Declares how one kind of resource is listed, read, changed and used. Each kind has one instance,
+/// in [ResourceKinds]. Methods that take a server or a source block.
+///
+/// @param <S> identifies one resource; that of a nested resource also names its parent
+/// @param <T> the resource as the server reports it
+/// @param <U> its writable part
+public interface ResourceKind<S extends Entity, T, U extends Record> {
+    /// The constants of a kind.
+    ///
+    /// @param id completes message keys, which plan files store, so it never changes
+    /// @param collection the path below `/1.0/`
+    /// @param command the stock client's subcommand
+    /// @param feature the key that gives a project its own resources; empty for a cluster-wide kind
+    record Descriptor<S, U>(
+            Class<S> subject,
+            Class<U> writable,
+            String id,
+            String collection,
+            String command,
+            UnreadPart.Part part,
+            String feature) {}
+
+    Descriptor<S, U> descriptor();
+
+    S subject(T resource);
+
+    U writable(T resource);
+
+    /// Returns the cached resources of all projects.
+    List<T> in(ClusterDefinitions definitions);
+
+    /// Reads the resources of all projects.
+    List<T> list(ClusterSource source);
+
+    Versioned<T> get(ServerApi server, S subject);
+
+    /// Replaces the writable part if the ETag still matches.
+    void update(ServerApi server, S subject, U update, String etag);
+
+    void delete(ServerApi server, S subject);
+
+    /// Returns the URLs of the objects that prevent a deletion.
+    List<String> usedBy(T resource);
+
+    /// Returns the values whose changes the history records; empty if it records only events.
+    Optional<Function<T, SharedConfig>> history();
+
+    /// Returns whether servers never delete the resource.
+    default boolean isPermanent(Entity subject) {
+        return false;
+    }
+
+    default boolean isClusterWide() {
+        return descriptor().feature().isEmpty();
+    }
+
+    /// Returns whether a resource is among those that a project uses.
+    default boolean serves(Entity subject, String project, ClusterDefinitions definitions) {
+        return isClusterWide()
+                || subject.project().equals(definitions.home(project, descriptor().feature()));
+    }
+
+    default Optional<T> find(Entity subject, ClusterDefinitions definitions) {
+        return in(definitions).stream().filter(one -> subject(one).equals(subject)).findFirst();
+    }
+
+    /// Reads the writable part.
+    default Versioned<U> read(ServerApi server, S subject) {
+        var present = get(server, subject);
+        return new Versioned<>(writable(present.value()), present.etag());
+    }
+}
