@@ -2,6 +2,8 @@ package dev.pileus.desktop.cluster;
 
 import dev.pileus.api.Project;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.resource.ResourceView;
+import dev.pileus.desktop.resource.ResourceViews;
 import dev.pileus.desktop.search.Search.Ranking;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
@@ -9,9 +11,7 @@ import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.status.ImageTexts;
 import dev.pileus.model.status.States;
-import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
@@ -25,10 +25,7 @@ import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
@@ -82,22 +79,17 @@ public final class EntitySource implements SearchSource {
                 case Entity.Group _ -> new Kind(MaterialDesignG.GROUP, View.Place.GROUPS);
                 case Entity.ExpectedMember _ ->
                         new Kind(MaterialDesignS.SERVER_PLUS, View.Place.CERTIFICATES);
-                case Entity.StoragePool _, Entity.Volume _ ->
-                        new Kind(MaterialDesignD.DATABASE_OUTLINE, View.Place.STORAGE);
-                case Entity.Network _ -> new Kind(MaterialDesignL.LAN, View.Place.NETWORKS);
-                case Entity.Profile _ ->
-                        new Kind(MaterialDesignF.FILE_COG_OUTLINE, View.Place.PROFILES);
-                case Entity.Project _ ->
-                        new Kind(MaterialDesignF.FOLDER_OUTLINE, View.Place.PROJECTS);
-                case Entity.Image _ ->
-                        new Kind(MaterialDesignP.PACKAGE_VARIANT_CLOSED, View.Place.IMAGES);
+                case Entity.Volume volume -> of(new Entity.StoragePool(volume.pool()));
                 case Entity.Operation _ ->
                         new Kind(MaterialDesignP.PROGRESS_CLOCK, View.Place.OPERATIONS);
                 case Entity.Warning _ ->
                         new Kind(MaterialDesignA.ALERT_OUTLINE, View.Place.WARNINGS);
                 case Entity.Certificate _ ->
                         new Kind(MaterialDesignC.CERTIFICATE_OUTLINE, View.Place.CERTIFICATES);
-                default -> new Kind(MaterialDesignS.SERVER, View.Place.MEMBERS);
+                default ->
+                        ResourceViews.of(entity)
+                                .map(view -> new Kind(view.icon(), view.place()))
+                                .orElse(new Kind(MaterialDesignS.SERVER, View.Place.MEMBERS));
             };
         }
     }
@@ -135,39 +127,13 @@ public final class EntitySource implements SearchSource {
                                 new Thing(
                                         new Entity.ExpectedMember(member.name()),
                                         messages.text("map.expected.waiting")));
-        return Stream.of(members, instances, groups, expected, defined(image.definitions()))
-                .flatMap(things -> things);
+        var resources = ResourceViews.ALL.stream().flatMap(view -> resources(view, image));
+        return Stream.of(members, instances, groups, expected, resources).flatMap(things -> things);
     }
 
-    private static Stream<Thing> defined(ClusterDefinitions definitions) {
-        var pools =
-                definitions.pools().stream()
-                        .map(pool -> new Thing(new Entity.StoragePool(pool.name()), pool.driver()));
-        var networks =
-                definitions.networks().stream()
-                        .map(network ->
-                                new Thing(
-                                        new Entity.Network(network.project(), network.name()),
-                                        network.type()));
-        var profiles =
-                definitions.profiles().stream()
-                        .map(profile ->
-                                new Thing(
-                                        new Entity.Profile(profile.project(), profile.name()),
-                                        profile.project()));
-        var projects =
-                definitions.projects().stream()
-                        .map(project ->
-                                new Thing(
-                                        new Entity.Project(project.name()), project.description()));
-        var images =
-                definitions.images().stream()
-                        .map(image ->
-                                new Thing(
-                                        new Entity.Image(image.project(), image.fingerprint()),
-                                        ImageTexts.name(image),
-                                        image.project()));
-        return Stream.of(pools, networks, images, profiles, projects).flatMap(things -> things);
+    private static <T> Stream<Thing> resources(ResourceView<T> view, ClusterImage image) {
+        return view.kind().in(image.definitions()).stream()
+                .map(one -> new Thing(view.kind().subject(one), view.name(one), view.detail(one)));
     }
 
     /// One pass over all entities for one query. Words that occur in an entity's name select the

@@ -17,6 +17,7 @@ import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -150,10 +151,7 @@ public final class DefinitionActions {
     }
 
     private static boolean isOtherDefinition(Entity entity) {
-        return entity instanceof Entity.Network
-                || entity instanceof Entity.Image
-                || entity instanceof Entity.Profile
-                || entity instanceof Entity.Project;
+        return !(entity instanceof Entity.StoragePool) && ResourceKinds.of(entity).isPresent();
     }
 
     private boolean isUnfinished(Entity entity) {

@@ -7,6 +7,8 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.resource.ResourceView;
+import dev.pileus.desktop.resource.ResourceViews;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.search.SearchQuery;
@@ -16,9 +18,10 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.status.ImageTexts;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Trouble.TroubleException;
@@ -176,12 +179,8 @@ public final class OtherClusters implements SearchSource {
                     Stream.<Supplier<Stream<Named>>>of(
                                     () -> members(server),
                                     () -> instances(server),
-                                    () -> pools(server),
-                                    () -> volumes(server),
-                                    () -> networks(server),
-                                    () -> images(server),
-                                    () -> profiles(server),
-                                    () -> projects(server))
+                                    () -> resources(new ClientSource(server)),
+                                    () -> volumes(server))
                             .flatMap(OtherClusters::emptyOnFailure)
                             .toList());
         }
@@ -210,9 +209,14 @@ public final class OtherClusters implements SearchSource {
                 .map(key -> new Named(new Entity.Instance(key.project(), key.name())));
     }
 
-    private static Stream<Named> pools(ServerApi server) {
-        return server.storagePools().list().stream()
-                .map(pool -> new Named(new Entity.StoragePool(pool.name())));
+    private static Stream<Named> resources(ClusterSource source) {
+        return ResourceViews.ALL.stream()
+                .flatMap(view -> emptyOnFailure(() -> resources(source, view)));
+    }
+
+    private static <T> Stream<Named> resources(ClusterSource source, ResourceView<T> view) {
+        return view.kind().list(source).stream()
+                .map(one -> new Named(view.kind().subject(one), view.name(one)));
     }
 
     private static Stream<Named> volumes(ServerApi server) {
@@ -227,34 +231,6 @@ public final class OtherClusters implements SearchSource {
                         new Named(
                                 new Entity.Volume(
                                         pool, one.project(), one.name(), one.location())));
-    }
-
-    private static Stream<Named> networks(ServerApi server) {
-        return new ClientSource(server)
-                .networks().stream()
-                        .map(network ->
-                                new Named(new Entity.Network(network.project(), network.name())));
-    }
-
-    private static Stream<Named> images(ServerApi server) {
-        return new ClientSource(server)
-                .images().stream()
-                        .map(image ->
-                                new Named(
-                                        new Entity.Image(image.project(), image.fingerprint()),
-                                        ImageTexts.name(image)));
-    }
-
-    private static Stream<Named> profiles(ServerApi server) {
-        return new ClientSource(server)
-                .profiles().stream()
-                        .map(profile ->
-                                new Named(new Entity.Profile(profile.project(), profile.name())));
-    }
-
-    private static Stream<Named> projects(ServerApi server) {
-        return server.projects().list().stream()
-                .map(project -> new Named(new Entity.Project(project.name())));
     }
 
     /// Opens another cluster and selects the entity as soon as it has been loaded.
@@ -282,16 +258,11 @@ public final class OtherClusters implements SearchSource {
             case Entity.Member(var name) -> image.member(name).isPresent();
             case Entity.Instance(var project, var name) ->
                     image.instance(new InstanceKey(project, name)).isPresent();
-            case Entity.StoragePool(var name) -> image.definitions().pool(name).isPresent();
-            case Entity.Network(var project, var name) ->
-                    image.definitions().network(project, name).isPresent();
-            case Entity.Image(var project, var fingerprint) ->
-                    image.definitions().image(project, fingerprint).isPresent();
             case Entity.Volume volume -> image.definitions().pool(volume.pool()).isPresent();
-            case Entity.Profile(var project, var name) ->
-                    image.definitions().profile(project, name).isPresent();
-            case Entity.Project(var name) -> image.definitions().project(name).isPresent();
-            default -> false;
+            default ->
+                    ResourceKinds.of(entity)
+                            .flatMap(kind -> kind.find(entity, image.definitions()))
+                            .isPresent();
         };
     }
 }

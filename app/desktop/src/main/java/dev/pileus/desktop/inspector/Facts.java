@@ -1,8 +1,8 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
@@ -67,19 +67,5 @@ final class Facts {
         var content = new ClipboardContent();
         content.putString(text);
         Clipboard.getSystemClipboard().setContent(content);
-    }
-
-    /// A property of an entity: the message key of its name, and a value that may be empty.
-    record Fact(String titleKey, Phrase value) {
-        static Fact of(String titleKey, String value) {
-            return new Fact(titleKey, Phrase.verbatim(value));
-        }
-
-        Line in(Messages messages) {
-            return new Line(messages.text(titleKey), messages.text(value));
-        }
-
-        /// A property's name and value as text in the user's language.
-        record Line(String title, String value) {}
     }
 }

@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.InstanceAddresses;
-import dev.pileus.desktop.inspector.Facts.Fact;
+import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.MobilityTexts;

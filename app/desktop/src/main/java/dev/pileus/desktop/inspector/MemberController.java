@@ -6,7 +6,7 @@ import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterCertificate;
-import dev.pileus.desktop.inspector.Facts.Fact;
+import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.plan.FailureImpact;

@@ -3,6 +3,7 @@ package dev.pileus.desktop.inspector;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
+import dev.pileus.desktop.resource.ResourceViews;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.ClusterImage;
@@ -64,16 +65,12 @@ final class PageBook {
                     open(new InstanceKey(project, name));
             case Entity.Several _,
                     Entity.Group _,
-                    Entity.StoragePool _,
-                    Entity.Network _,
-                    Entity.Image _,
-                    Entity.Profile _,
-                    Entity.Project _,
                     Entity.Warning _,
                     Entity.Certificate _,
                     Entity.ExpectedMember _,
                     Entity.Operation _ ->
                     entity.ifPresent(this::openPlain);
+            case Entity resource when ResourceViews.of(resource).isPresent() -> openPlain(resource);
             default -> openNothing();
         }
         entity.ifPresent(this::addTabs);
@@ -155,7 +152,7 @@ final class PageBook {
         place.add(Screens.INSPECTOR_PLAIN.open(messages, controller));
         reader =
                 image ->
-                        PlainPage.of(entity, image)
+                        PlainPages.of(entity, image)
                                 .ifPresentOrElse(controller::show, () -> forget(image));
     }
 

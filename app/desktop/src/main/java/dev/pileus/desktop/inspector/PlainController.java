@@ -1,6 +1,7 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;

@@ -6,6 +6,7 @@ import dev.pileus.api.TrustToken;
 import dev.pileus.client.CertificateCalls;
 import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.cluster.ClusterStatus;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.join.ExpectedMember;

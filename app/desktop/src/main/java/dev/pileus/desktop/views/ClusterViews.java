@@ -3,6 +3,7 @@ package dev.pileus.desktop.views;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.resource.ResourceViews;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
@@ -36,14 +37,14 @@ public final class ClusterViews {
                         new InstanceTable(cluster.states()::usage),
                         new ImageTable(),
                         new StoragePoolTable(),
-                        new NetworkTable(),
-                        new ProfileTable(),
-                        new ProjectTable(),
                         new GroupTable(),
                         new CertificateTable(),
                         new OperationTable(),
                         new WarningTable());
         listings.forEach(listing -> shell.views().add(view(listing), lifetime));
+        for (var resource : ResourceViews.ALL) {
+            ResourceTable.of(resource).ifPresent(table -> shell.views().add(view(table), lifetime));
+        }
         lifetime.follow(
                 cluster.image(), image -> shell.silentMembers().set(MemberStanding.missing(image)));
         lifetime.follow(

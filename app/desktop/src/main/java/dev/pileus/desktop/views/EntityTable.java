@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.views.TableController.ColumnMemory;

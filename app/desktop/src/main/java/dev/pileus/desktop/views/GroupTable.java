@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.ClusterGroup;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;

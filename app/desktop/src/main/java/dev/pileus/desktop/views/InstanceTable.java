@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Server;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.cluster.InstanceStates;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.Figure;

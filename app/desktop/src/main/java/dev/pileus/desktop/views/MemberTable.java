@@ -3,6 +3,7 @@ package dev.pileus.desktop.views;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.desktop.cluster.InstanceStates;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.MemberHost;

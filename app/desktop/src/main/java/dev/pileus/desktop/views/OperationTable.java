@@ -2,6 +2,7 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.api.Operation;
 import dev.pileus.desktop.activity.WorkTexts;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.operations.OperationWork;

@@ -3,6 +3,7 @@ package dev.pileus.desktop.views;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.StoragePool;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;

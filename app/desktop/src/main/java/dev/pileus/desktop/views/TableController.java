@@ -3,9 +3,11 @@ package dev.pileus.desktop.views;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
@@ -147,17 +149,12 @@ final class TableController<T> {
     /// Returns whether an entity is in the selected project, or is a network, image or profile that
     /// this project shares with the default project.
     private boolean isShown(Entity entity, ClusterImage image) {
-        var feature =
-                switch (entity) {
-                    case Entity.Network _ -> "features.networks";
-                    case Entity.Image _ -> "features.images";
-                    case Entity.Profile _ -> "features.profiles";
-                    default -> "";
-                };
+
         var chosen = shell.projects().chosen().get();
         return shell.projects().shows(entity.project())
-                || (!feature.isEmpty()
-                        && entity.project().equals(image.definitions().home(chosen, feature)));
+                || ResourceKinds.of(entity)
+                        .filter(kind -> kind.serves(entity, chosen, image.definitions()))
+                        .isPresent();
     }
 
     private void narrow() {

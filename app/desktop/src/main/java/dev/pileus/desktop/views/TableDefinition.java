@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.Warning;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.status.States;

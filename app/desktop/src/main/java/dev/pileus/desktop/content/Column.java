@@ -1,4 +1,4 @@
-package dev.pileus.desktop.views;
+package dev.pileus.desktop.content;
 
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.text.Messages;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param raw the server's value behind a translated text; filters match both
 /// @param order null to sort by the text in natural order
 /// @param manner how it is drawn
-record Column<T>(
+public record Column<T>(
         String id,
         Function<T, Phrase> text,
         Function<T, String> raw,
@@ -33,25 +33,25 @@ record Column<T>(
     /// @param spare whether it is hidden until the user asks for it
     /// @param measured whether it holds a figure that changes all the time; that is aligned right,
     ///   and not filtered
-    record Manner<T>(
+    public record Manner<T>(
             Optional<Function<T, Tone>> dot, boolean code, boolean spare, boolean measured) {
-        static <T> Manner<T> plain() {
+        public static <T> Manner<T> plain() {
             return new Manner<>(Optional.empty(), false, false, false);
         }
     }
 
     /// Creates a column that shows the server's value untranslated.
-    static <T> Column<T> of(String id, Function<T, String> value) {
+    public static <T> Column<T> of(String id, Function<T, String> value) {
         return new Column<>(id, value.andThen(Phrase::verbatim), value, null, Manner.plain());
     }
 
     /// Creates a column with a translated text.
-    static <T> Column<T> word(String id, Function<T, Phrase> text, Function<T, String> raw) {
+    public static <T> Column<T> word(String id, Function<T, Phrase> text, Function<T, String> raw) {
         return new Column<>(id, text, raw, null, Manner.plain());
     }
 
     /// Creates a timestamp column; [Instant#MAX] stands for "never", the epoch for "unknown".
-    static <T> Column<T> moment(String id, Function<T, Instant> value) {
+    public static <T> Column<T> moment(String id, Function<T, Instant> value) {
         return new Column<>(
                 id,
                 row -> said(value.apply(row)),
@@ -61,7 +61,7 @@ record Column<T>(
     }
 
     /// Creates a column of integers, sorted numerically.
-    static <T> Column<T> number(String id, Function<T, Integer> value) {
+    public static <T> Column<T> number(String id, Function<T, Integer> value) {
         return new Column<>(
                 id,
                 row -> Phrase.verbatim(Integer.toString(value.apply(row))),
@@ -71,7 +71,7 @@ record Column<T>(
     }
 
     /// Creates a column of sizes in bytes; 0 stands for "unknown" and is shown blank.
-    static <T> Column<T> bytes(String id, Function<T, Long> value) {
+    public static <T> Column<T> bytes(String id, Function<T, Long> value) {
         return new Column<>(
                 id,
                 row ->
@@ -84,7 +84,8 @@ record Column<T>(
     }
 
     /// Creates a column for a live metric. An unknown value is blank, and sorted below 0.
-    static <T> Column<T> measured(String id, Figure.Unit unit, Function<T, OptionalDouble> value) {
+    public static <T> Column<T> measured(
+            String id, Figure.Unit unit, Function<T, OptionalDouble> value) {
         return new Column<>(
                 id,
                 value.andThen(known ->
@@ -95,26 +96,26 @@ record Column<T>(
     }
 
     /// Returns a copy with a coloured dot before the text.
-    Column<T> dotted(Function<T, Tone> tone) {
+    public Column<T> dotted(Function<T, Tone> tone) {
         return drawn(
                 new Manner<>(Optional.of(tone), manner.code(), manner.spare(), manner.measured()));
     }
 
     /// Returns a copy that uses a monospaced font.
-    Column<T> code() {
+    public Column<T> code() {
         return drawn(new Manner<>(manner.dot(), true, manner.spare(), manner.measured()));
     }
 
     /// Returns a copy that is hidden by default.
-    Column<T> spare() {
+    public Column<T> spare() {
         return drawn(new Manner<>(manner.dot(), manner.code(), true, manner.measured()));
     }
 
-    String titleKey() {
+    public String titleKey() {
         return "views.column." + id;
     }
 
-    Comparator<T> comparator(Messages messages) {
+    public Comparator<T> comparator(Messages messages) {
         return order == null
                 ? Comparator.comparing(
                         row -> messages.text(text.apply(row)), NaturalOrder.IGNORING_CASE)

@@ -1,4 +1,4 @@
-package dev.pileus.desktop.inspector;
+package dev.pileus.desktop.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package dev.pileus.desktop.inspector;
+package dev.pileus.desktop.resource;
 
+import dev.pileus.desktop.content.Fact;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import java.net.URLDecoder;
@@ -18,6 +19,10 @@ final class UsedByLines {
                     "/1\\.0/(?:storage-pools/[^/]+/(volumes)/[^/]+|(instances|profiles|images|networks))/([^?]+)(?:\\?(.*))?");
 
     private UsedByLines() {}
+
+    static Fact fact(List<String> urls) {
+        return new Fact("inspector.users", lines(urls));
+    }
 
     /// Returns one line for each of the first 100 `used_by` URLs, such as `web · shop (instance)`.
     /// A URL of an unknown kind is shown as it is.

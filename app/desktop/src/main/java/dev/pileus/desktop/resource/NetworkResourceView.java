@@ -1,0 +1,83 @@
+package dev.pileus.desktop.resource;
+
+import dev.pileus.api.Network;
+import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.content.Fact;
+import dev.pileus.desktop.content.PlainPage;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.status.States;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Optional;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/// Shows managed networks.
+final class NetworkResourceView implements ResourceView<Network> {
+    @Override
+    public ResourceKind<?, Network, ?> kind() {
+        return ResourceKinds.NETWORK;
+    }
+
+    @Override
+    public View.Place place() {
+        return View.Place.NETWORKS;
+    }
+
+    @Override
+    public Ikon icon() {
+        return MaterialDesignL.LAN;
+    }
+
+    @Override
+    public Optional<Table<Network>> table() {
+        List<Column<Network>> columns =
+                List.of(
+                        Column.of("name", Network::name)
+                                .dotted(network -> States.defined(network.status())),
+                        Column.word(
+                                "status",
+                                network -> States.definition(network.status()),
+                                Network::status),
+                        Column.of("type", Network::type),
+                        Column.of(
+                                "ipv4",
+                                network -> network.config().getOrDefault("ipv4.address", "")),
+                        Column.of(
+                                "ipv6",
+                                network -> network.config().getOrDefault("ipv6.address", "")),
+                        Column.number("count", network -> network.locations().size()),
+                        Column.number("users", network -> network.usedBy().size()),
+                        Column.of("project", Network::project),
+                        Column.of("description", Network::description));
+        return Optional.of(new Table<>("type:bridge", "network.create", columns));
+    }
+
+    @Override
+    public PlainPage page(Network network, ClusterImage cluster) {
+        return new PlainPage(
+                Phrase.verbatim(network.name()),
+                States.defined(network.status()),
+                PlainPage.joined(
+                        Phrase.verbatim(network.type()), States.definition(network.status())),
+                List.of(
+                        Fact.of(
+                                "inspector.ipv4",
+                                network.config().getOrDefault("ipv4.address", "")),
+                        Fact.of(
+                                "inspector.ipv6",
+                                network.config().getOrDefault("ipv6.address", "")),
+                        Fact.of("inspector.group.members", PlainPage.sorted(network.locations())),
+                        Fact.of("inspector.project", network.project()),
+                        UsedByLines.fact(network.usedBy()),
+                        Fact.of("inspector.description", network.description())));
+    }
+
+    @Override
+    public String detail(Network network) {
+        return network.type();
+    }
+}

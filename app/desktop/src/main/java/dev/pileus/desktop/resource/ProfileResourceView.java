@@ -1,0 +1,67 @@
+package dev.pileus.desktop.resource;
+
+import dev.pileus.api.Profile;
+import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.content.Fact;
+import dev.pileus.desktop.content.PlainPage;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+
+/// Shows profiles.
+final class ProfileResourceView implements ResourceView<Profile> {
+    @Override
+    public ResourceKind<?, Profile, ?> kind() {
+        return ResourceKinds.PROFILE;
+    }
+
+    @Override
+    public View.Place place() {
+        return View.Place.PROFILES;
+    }
+
+    @Override
+    public Ikon icon() {
+        return MaterialDesignF.FILE_COG_OUTLINE;
+    }
+
+    @Override
+    public Optional<Table<Profile>> table() {
+        List<Column<Profile>> columns =
+                List.of(
+                        Column.of("name", Profile::name),
+                        Column.number("users", profile -> profile.usedBy().size()),
+                        Column.of(
+                                "devices",
+                                profile -> String.join(", ", profile.devices().keySet())),
+                        Column.of("project", Profile::project),
+                        Column.of("description", Profile::description));
+        return Optional.of(new Table<>("project:default", "profile.create", columns));
+    }
+
+    @Override
+    public PlainPage page(Profile profile, ClusterImage cluster) {
+        return new PlainPage(
+                Phrase.verbatim(profile.name()),
+                Tone.NEUTRAL,
+                Phrase.of("inspector.profile.status", profile.project()),
+                List.of(
+                        Fact.of(
+                                "views.column.devices",
+                                PlainPage.sorted(profile.devices().keySet())),
+                        UsedByLines.fact(profile.usedBy()),
+                        Fact.of("inspector.description", profile.description())));
+    }
+
+    @Override
+    public String detail(Profile profile) {
+        return profile.project();
+    }
+}

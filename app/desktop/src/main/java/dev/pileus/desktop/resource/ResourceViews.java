@@ -1,0 +1,25 @@
+package dev.pileus.desktop.resource;
+
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.store.Entity;
+import java.util.List;
+import java.util.Optional;
+
+/// The registry of the views of resources.
+public final class ResourceViews {
+    public static final List<ResourceView<?>> ALL =
+            List.of(
+                    new StoragePoolResourceView(),
+                    new NetworkResourceView(),
+                    new ImageResourceView(),
+                    new ProfileResourceView(),
+                    new ProjectResourceView());
+
+    private ResourceViews() {}
+
+    /// Returns the view of an entity's kind; empty if none is registered for it.
+    public static Optional<ResourceView<?>> of(Entity entity) {
+        return ResourceKinds.of(entity)
+                .flatMap(kind -> ALL.stream().filter(view -> view.kind().equals(kind)).findFirst());
+    }
+}
