@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class SampleActions {
                         _ -> done.add("connect")));
     }
 
-    private static Optional<Phrase> away(Entity entity) {
+    private static Optional<Phrase> away(Subject entity) {
         return entity.name().equals("node6")
                 ? Optional.of(Phrase.verbatim("node6 is away."))
                 : Optional.empty();

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.actions;
 
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,9 +28,9 @@ public record Action(
         Ikon icon,
         boolean danger,
         Optional<KeyCombination> keys,
-        Predicate<Entity> offered,
-        Function<Entity, Optional<Phrase>> hindrance,
-        Consumer<Entity> run,
+        Predicate<Subject> offered,
+        Function<Subject, Optional<Phrase>> hindrance,
+        Consumer<Subject> run,
         Section section) {
     /// The sections of a menu, in display order.
     public enum Section {
@@ -43,7 +44,7 @@ public record Action(
 
     /// Returns a non-destructive action that has no shortcut and is never disabled.
     public static Action of(
-            String id, Phrase title, Ikon icon, Predicate<Entity> offered, Consumer<Entity> run) {
+            String id, Phrase title, Ikon icon, Predicate<Subject> offered, Consumer<Subject> run) {
         return new Action(
                 id,
                 title,
@@ -103,12 +104,12 @@ public record Action(
 
     /// Returns a copy that is disabled while `reason` yields a value. Replaces any earlier
     /// condition for disabling it.
-    public Action unless(Function<Entity, Optional<Phrase>> reason) {
+    public Action unless(Function<Subject, Optional<Phrase>> reason) {
         return new Action(id, title, icon, danger, keys, offered, reason, run, section);
     }
 
     /// Returns why the action is currently disabled for an entity; empty if it is enabled.
-    public Optional<Phrase> hindrance(Entity entity) {
+    public Optional<Phrase> hindrance(Subject entity) {
         return hindrance.apply(entity);
     }
 }

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class ActionMenu {
 
     /// Returns one item per action, in sections with separators and the destructive ones last. A
     /// disabled item includes the reason in its title.
-    public static List<MenuItem> items(List<Action> actions, Entity entity, Messages messages) {
+    public static List<MenuItem> items(List<Action> actions, Subject entity, Messages messages) {
         var sections =
                 actions.stream()
                         .filter(action -> action.section() != Action.Section.NONE)
@@ -45,7 +45,7 @@ public final class ActionMenu {
         return action.danger() ? Action.Section.DESTROY : action.section();
     }
 
-    private static MenuItem item(Action action, Entity entity, Messages messages) {
+    private static MenuItem item(Action action, Subject entity, Messages messages) {
         var hindrance = action.hindrance(entity);
         var plain = messages.text(action.title());
         var title =

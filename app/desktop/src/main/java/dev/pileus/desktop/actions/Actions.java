@@ -3,6 +3,7 @@ package dev.pileus.desktop.actions;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ public final class Actions {
 
     /// Runs an action if it is currently offered for the entity. For a disabled action, shows the
     /// reason instead.
-    public void run(String id, Entity entity) {
+    public void run(String id, Subject entity) {
         all.stream()
                 .filter(one -> one.id().equals(id) && one.offered().test(entity))
                 .findFirst()
@@ -61,7 +62,7 @@ public final class Actions {
     }
 
     /// Runs an action, or shows why it is disabled.
-    public void perform(Action action, Entity entity) {
+    public void perform(Action action, Subject entity) {
         action.hindrance(entity).ifPresentOrElse(hindered, () -> action.run().accept(entity));
     }
 
@@ -70,21 +71,21 @@ public final class Actions {
     }
 
     /// Returns the actions currently offered for an entity, including disabled ones.
-    public List<Action> offeredFor(Entity entity) {
+    public List<Action> offeredFor(Subject entity) {
         return all.stream().filter(action -> action.offered().test(entity)).toList();
     }
 
     /// The window's selected entity: views set and highlight it, the inspector describes it, and
     /// shortcuts act on it.
     public static final class Selection {
-        private final ReadOnlyObjectWrapper<Optional<Entity>> entity =
+        private final ReadOnlyObjectWrapper<Optional<Subject>> entity =
                 new ReadOnlyObjectWrapper<>(Optional.empty());
 
-        public ReadOnlyObjectProperty<Optional<Entity>> entity() {
+        public ReadOnlyObjectProperty<Optional<Subject>> entity() {
             return entity.getReadOnlyProperty();
         }
 
-        public void select(Entity wanted) {
+        public void select(Subject wanted) {
             entity.set(Optional.of(wanted));
         }
 

@@ -9,6 +9,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class Cancelling {
                         lifetime);
     }
 
-    private static Optional<Operation> find(Entity entity, List<Operation> operations) {
+    private static Optional<Operation> find(Subject entity, List<Operation> operations) {
         return operations.stream()
                 .filter(one -> entity.equals(new Entity.Operation(one.id())))
                 .filter(one -> one.mayCancel() && !one.isFinished())

@@ -14,6 +14,7 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,8 +62,8 @@ public final class EntitySource implements SearchSource {
     }
 
     /// A searchable entity, with the name that is matched and the detail text of its hit.
-    public record Thing(Entity entity, String name, String detail) {
-        public Thing(Entity entity, String detail) {
+    public record Thing(Subject entity, String name, String detail) {
+        public Thing(Subject entity, String detail) {
             this(entity, entity.name(), detail);
         }
     }
@@ -72,7 +73,7 @@ public final class EntitySource implements SearchSource {
     /// @param home the view that lists entities of this kind
     public record Kind(Ikon icon, View.Place home) {
         /// Returns an entity's kind; entities without a view of their own get the kind of a member.
-        public static Kind of(Entity entity) {
+        public static Kind of(Subject entity) {
             return switch (entity) {
                 case Entity.Instance _ ->
                         new Kind(MaterialDesignC.CUBE_OUTLINE, View.Place.INSTANCES);
@@ -219,7 +220,7 @@ public final class EntitySource implements SearchSource {
 
     /// Returns whether an entity passes the project filter. Only instances are filtered: other
     /// kinds may belong to the default project and be used by the selected one.
-    private boolean isInChosenProject(Entity entity) {
+    private boolean isInChosenProject(Subject entity) {
         return !(entity instanceof Entity.Instance) || shell.projects().shows(entity.project());
     }
 
@@ -233,7 +234,7 @@ public final class EntitySource implements SearchSource {
     }
 
     /// Returns whether a view shows entities of the given entity's kind.
-    public static boolean appearsIn(Entity entity, View view) {
+    public static boolean appearsIn(Subject entity, View view) {
         boolean isOnMap =
                 switch (entity) {
                     case Entity.Member _, Entity.ExpectedMember _, Entity.Instance _ -> true;
@@ -245,7 +246,7 @@ public final class EntitySource implements SearchSource {
 
     /// Selects an entity and opens the inspector, first switching project and view if they do not
     /// show it.
-    public static void show(Entity entity, Shell shell) {
+    public static void show(Subject entity, Shell shell) {
         // Does not switch the project filter for an entity of the default project, other than an
         // instance: the selected project may use that project's images, profiles, networks and
         // volumes.

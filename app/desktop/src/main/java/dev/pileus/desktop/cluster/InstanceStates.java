@@ -9,6 +9,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LiveCluster;
+import dev.pileus.model.store.Subject;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class InstanceStates {
     private final ObservableValue<ClusterImage> source;
     private final Consumer<Set<String>> membersInSight;
     private final ReadOnlyObjectWrapper<ClusterImage> image;
-    private final List<Supplier<Stream<Entity>>> views = new ArrayList<>();
+    private final List<Supplier<Stream<Subject>>> views = new ArrayList<>();
     private Map<InstanceKey, InstanceState> states = Map.of();
     private Consumer<Set<InstanceKey>> watch = _ -> {};
     private Consumer<Set<InstanceKey>> favour = _ -> {};
@@ -95,7 +96,7 @@ public final class InstanceStates {
     /// Registers a view whose visible instances and members are polled, until `owner` ends.
     ///
     /// @param inSight returns the view's visible entities, the most important first
-    public void watch(Supplier<Stream<Entity>> inSight, Lifetime owner) {
+    public void watch(Supplier<Stream<Subject>> inSight, Lifetime owner) {
         views.add(inSight);
         owner.atEnd(() -> views.remove(inSight));
     }
@@ -107,7 +108,7 @@ public final class InstanceStates {
         membersInSight.accept(
                 inSight.stream()
                         .filter(Entity.Member.class::isInstance)
-                        .map(Entity::name)
+                        .map(Subject::name)
                         .collect(Collectors.toSet()));
         watch.accept(
                 inSight.stream()

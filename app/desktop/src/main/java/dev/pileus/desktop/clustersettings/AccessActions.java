@@ -9,6 +9,7 @@ import dev.pileus.model.access.OpenToken;
 import dev.pileus.model.access.TrustedClient;
 import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -80,13 +81,13 @@ final class AccessActions {
                 : Optional.empty();
     }
 
-    private Optional<TrustedClient> client(Entity entity) {
+    private Optional<TrustedClient> client(Subject entity) {
         return entity instanceof Entity.Certificate(var fingerprint)
                 ? TrustedClient.find(context.image(), fingerprint)
                 : Optional.empty();
     }
 
-    private Optional<OpenToken> token(Entity entity) {
+    private Optional<OpenToken> token(Subject entity) {
         return entity instanceof Entity.Operation(var id)
                 ? OpenToken.find(context.image(), id)
                 : Optional.empty();

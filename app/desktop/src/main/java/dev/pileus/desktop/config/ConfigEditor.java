@@ -17,6 +17,7 @@ import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ public final class ConfigEditor implements Content {
     private static final Phrase NO_REMARK = Phrase.verbatim("");
     private static final Phrase IN_USE = Phrase.of("config.shared.planned");
 
-    private final Entity entity;
+    private final Subject entity;
     private final YamlDocument<?> document;
     private final ClusterContext context;
     private final ObjectProperty<State> state =
@@ -56,7 +57,7 @@ public final class ConfigEditor implements Content {
     /// Creates a YAML editor for an entity's configuration.
     ///
     /// @param entity must have a [#document]
-    ConfigEditor(Entity entity, ClusterContext context) {
+    ConfigEditor(Subject entity, ClusterContext context) {
         this.entity = entity;
         this.document = document(entity, context, Consent.NONE).orElseThrow();
         this.context = context;
@@ -65,11 +66,14 @@ public final class ConfigEditor implements Content {
     /// Returns the entity's editable YAML document, if it has one. Writes to it are planned against
     /// the cluster state at the time of this call.
     static Optional<YamlDocument<?>> document(
-            Entity entity, ClusterContext context, Consent consent) {
+            Subject entity, ClusterContext context, Consent consent) {
         var image = context.image();
         var runner = PlanRunner.of(context.connection());
+        if (!(entity instanceof Entity known)) {
+            return Optional.empty();
+        }
         return ConfigDocuments.of(
-                entity,
+                known,
                 context.server(),
                 change -> {
                     var plan = ReviewedPlans.of(change, image, context.planning());

@@ -6,7 +6,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class ConfigTabs {
     private final ClusterContext context;
 
-    private final Map<Entity, ConfigEditor> editors = new HashMap<>();
+    private final Map<Subject, ConfigEditor> editors = new HashMap<>();
 
     public ConfigTabs(ClusterContext context) {
         this.context = context;
@@ -42,7 +42,7 @@ public final class ConfigTabs {
                 lifetime);
     }
 
-    private ConfigEditor editor(Entity entity) {
+    private ConfigEditor editor(Subject entity) {
         var editor = new ConfigEditor(entity, context);
         var loss = Phrase.of("config.unfinished", entity.name());
         context.shell().unfinished().add(loss, editor::isChanged, context.lifetime());

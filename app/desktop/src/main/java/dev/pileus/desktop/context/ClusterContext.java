@@ -16,7 +16,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -72,7 +72,7 @@ public record ClusterContext(
 
     /// Returns why actions on custom volumes are disabled while a plan is changing them: a copy or
     /// an export would miss those changes. Empty otherwise.
-    public Optional<Phrase> whyVolumesAreBusy(Entity volumes) {
+    public Optional<Phrase> whyVolumesAreBusy(Subject volumes) {
         return plans().isChanging(volumes)
                 ? Optional.of(Phrase.of("definitions.volumes.busy"))
                 : Optional.empty();

@@ -14,6 +14,7 @@ import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -44,7 +45,7 @@ final class CreationFailure {
                 context.lifetime());
     }
 
-    private Node open(Entity entity, Messages messages, Lifetime shown) {
+    private Node open(Subject entity, Messages messages, Lifetime shown) {
         var request =
                 entity instanceof Entity.Network(var project, var name)
                         ? DefinitionRequest.begun(Kind.NETWORK, project, name, "")

@@ -20,6 +20,7 @@ import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class DefinitionActions {
 
     /// The latest creation request for each pool and network, kept for a retry: the server stores
     /// few settings of a pending or errored one.
-    private final Map<Entity, DefinitionRequest> requests = new HashMap<>();
+    private final Map<Subject, DefinitionRequest> requests = new HashMap<>();
 
     /// Creates the actions of a connected cluster.
     ///
@@ -75,17 +76,19 @@ public final class DefinitionActions {
         offerAlias(true);
     }
 
-    private void offerDeletion(String id, String title, Predicate<Entity> kind) {
+    private void offerDeletion(String id, String title, Predicate<Subject> kind) {
         context.offer(
                 Action.of(
                                 id,
                                 Phrase.of(title),
                                 MaterialDesignD.DELETE,
-                                entity -> entity.all().stream().allMatch(kind),
+                                entity ->
+                                        entity instanceof Entity
+                                                && entity.all().stream().allMatch(kind),
                                 this::delete)
                         .on("Delete")
                         .unless(entity ->
-                                entity.all().stream().anyMatch(DefinitionDeletion::isKept)
+                                entities(entity).stream().anyMatch(DefinitionDeletion::isKept)
                                         ? Optional.of(Phrase.of("definitions.delete.kept"))
                                         : Optional.empty())
                         .dangerous());
@@ -150,22 +153,22 @@ public final class DefinitionActions {
         return context.image().definitions();
     }
 
-    private static boolean isOtherDefinition(Entity entity) {
+    private static boolean isOtherDefinition(Subject entity) {
         return !(entity instanceof Entity.StoragePool) && ResourceKinds.of(entity).isPresent();
     }
 
-    private boolean isUnfinished(Entity entity) {
-        var presence = DefinitionRequest.presence(entity, definitions());
-        return presence.isUnfinished();
+    private boolean isUnfinished(Subject entity) {
+        return entity instanceof Entity known
+                && DefinitionRequest.presence(known, definitions()).isUnfinished();
     }
 
-    private void finish(Entity entity) {
+    private void finish(Subject entity) {
         known(entity)
                 .ifPresent(begun ->
                         define(begun.kind(), Optional.of(requests.getOrDefault(entity, begun))));
     }
 
-    private Optional<DefinitionRequest> known(Entity entity) {
+    private Optional<DefinitionRequest> known(Subject entity) {
         return switch (entity) {
             case Entity.StoragePool(var name) ->
                     definitions()
@@ -269,7 +272,11 @@ public final class DefinitionActions {
         context.plans().run(Proposal.of(request).editedBy(edit));
     }
 
-    private void delete(Entity entity) {
-        context.plans().propose(new DefinitionChange.Delete(entity.all()));
+    private void delete(Subject entity) {
+        context.plans().propose(new DefinitionChange.Delete(entities(entity)));
+    }
+
+    private static List<Entity> entities(Subject selection) {
+        return ((Entity) selection).all();
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ final class KnownVolumes {
                         new Thing(volume, VolumeChange.place(volume.pool(), volume.location())));
     }
 
-    Optional<StorageVolume> find(Entity volume) {
+    Optional<StorageVolume> find(Subject volume) {
         return volume instanceof Entity.Volume name
                 ? Optional.ofNullable(known.get(name))
                 : Optional.empty();

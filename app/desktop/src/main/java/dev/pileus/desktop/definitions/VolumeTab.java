@@ -24,6 +24,7 @@ import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -59,7 +60,7 @@ final class VolumeTab {
                         "volume.create",
                         Phrase.of("definitions.volume.new"),
                         MaterialDesignD.DATABASE_PLUS_OUTLINE,
-                        entity -> entity instanceof Entity.StoragePool && isCreated(entity),
+                        entity -> entity instanceof Entity.StoragePool pool && isCreated(pool),
                         this::create));
         Arrays.stream(Kind.values())
                 .filter(kind -> kind != Kind.CREATE)
@@ -73,11 +74,11 @@ final class VolumeTab {
                 .add(new EntitySource(context.shell(), _ -> volumes.things()), context.lifetime());
     }
 
-    private boolean isCreated(Entity pool) {
+    private boolean isCreated(Entity.StoragePool pool) {
         return DefinitionRequest.presence(pool, context.image().definitions()).isCreated();
     }
 
-    private void create(Entity pool) {
+    private void create(Subject pool) {
         var image = context.image();
         ask(
                 Kind.CREATE,
@@ -108,11 +109,11 @@ final class VolumeTab {
     }
 
     /// Returns the tab content that lists a pool's custom volumes.
-    Content open(Entity pool) {
+    Content open(Subject pool) {
         return (messages, shown) -> open(pool, messages, shown);
     }
 
-    private Node open(Entity pool, Messages messages, Lifetime shown) {
+    private Node open(Subject pool, Messages messages, Lifetime shown) {
         var list =
                 DetailPage.list(
                         context.tasks(),

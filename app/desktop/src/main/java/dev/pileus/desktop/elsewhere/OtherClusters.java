@@ -24,6 +24,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
@@ -98,8 +99,8 @@ public final class OtherClusters implements SearchSource {
     private record Known(Instant asked, List<Named> things, boolean silent) {}
 
     /// A searchable entity and its display name.
-    private record Named(Entity entity, String name) {
-        Named(Entity entity) {
+    private record Named(Subject entity, String name) {
+        Named(Subject entity) {
             this(entity, entity.name());
         }
     }
@@ -234,7 +235,7 @@ public final class OtherClusters implements SearchSource {
     }
 
     /// Opens another cluster and selects the entity as soon as it has been loaded.
-    private void open(String home, Entity entity) {
+    private void open(String home, Subject entity) {
         opener.accept(Target.parse(home));
         waiting.close();
         var next = lifetime.child();
@@ -253,7 +254,7 @@ public final class OtherClusters implements SearchSource {
         return shell.clusters().open().get().filter(entry -> entry.name().equals(home)).isPresent();
     }
 
-    private static boolean has(ClusterImage image, Entity entity) {
+    private static boolean has(ClusterImage image, Subject entity) {
         return switch (entity) {
             case Entity.Member(var name) -> image.member(name).isPresent();
             case Entity.Instance(var project, var name) ->

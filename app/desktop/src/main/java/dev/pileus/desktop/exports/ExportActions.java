@@ -9,6 +9,7 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.request.ArchiveRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +20,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 ///
 /// @param volumes finds a volume that the window has listed
 public record ExportActions(
-        ClusterContext context, Function<Entity, Optional<StorageVolume>> volumes) {
+        ClusterContext context, Function<Subject, Optional<StorageVolume>> volumes) {
     /// Registers the export and import actions for instances and volumes, until the connection
     /// ends.
     public void offer() {
@@ -31,7 +32,7 @@ public record ExportActions(
                         entity -> canExport() && instance(entity).isPresent(),
                         entity ->
                                 export(
-                                        entity,
+                                        (Entity.Instance) entity,
                                         instance(entity).filter(Instance::isUp).isPresent())));
         context.offer(
                 Action.of(
@@ -41,7 +42,7 @@ public record ExportActions(
                                 entity -> canExport() && volumes.apply(entity).isPresent(),
                                 entity ->
                                         export(
-                                                entity,
+                                                (Entity.Volume) entity,
                                                 volumes.apply(entity)
                                                         .filter(one -> !one.usedBy().isEmpty())
                                                         .isPresent()))
@@ -78,7 +79,7 @@ public record ExportActions(
         return context.image().capabilities().storesBackups();
     }
 
-    private Optional<Instance> instance(Entity entity) {
+    private Optional<Instance> instance(Subject entity) {
         return entity instanceof Entity.Instance(var project, var name)
                 ? context.image().instance(new InstanceKey(project, name))
                 : Optional.empty();

@@ -6,6 +6,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.request.GroupRequest;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -52,13 +53,13 @@ public final class GroupActions {
                         .dangerous());
     }
 
-    private static Optional<Phrase> isDefault(Entity entity) {
+    private static Optional<Phrase> isDefault(Subject entity) {
         return entity.name().equals(GroupEdit.DEFAULT)
                 ? Optional.of(Phrase.of("groups.default.stays"))
                 : Optional.empty();
     }
 
-    private Optional<ClusterGroup> group(Entity entity) {
+    private Optional<ClusterGroup> group(Subject entity) {
         return entity instanceof Entity.Group(var name)
                 ? context.image().groups().stream()
                         .filter(group -> group.name().equals(name))

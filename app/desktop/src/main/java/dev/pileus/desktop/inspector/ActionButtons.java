@@ -5,6 +5,7 @@ import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ final class ActionButtons {
     /// An action and the reason why it is disabled, which is empty if it is enabled.
     private record Offer(Action action, String hindrance) {}
 
-    void offer(Entity entity) {
+    void offer(Subject entity) {
         var offered =
                 actions.offeredFor(entity).stream()
                         .filter(action -> action.section() != Action.Section.NONE)
@@ -52,11 +53,11 @@ final class ActionButtons {
         }
     }
 
-    private String hindrance(Action action, Entity entity) {
+    private String hindrance(Action action, Subject entity) {
         return action.hindrance(entity).map(messages::text).orElse("");
     }
 
-    private void show(List<Offer> offered, Entity entity) {
+    private void show(List<Offer> offered, Subject entity) {
         shown = offered;
         var all = offered.stream().map(Offer::action).toList();
         menu.setVisible(!offered.isEmpty());
@@ -77,7 +78,7 @@ final class ActionButtons {
         Widgets.show(note, !reasons.isEmpty());
     }
 
-    private Button button(Offer offer, Entity entity) {
+    private Button button(Offer offer, Subject entity) {
         var action = offer.action();
         var button = new Button(messages.text(action.title()));
         button.setId("do-" + action.id().replace('.', '-'));

@@ -6,7 +6,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -135,7 +135,10 @@ public final class DetailPage {
     /// @param offered selects the entities that have this tab
     /// @param content creates the content when the tab is first opened
     public record DetailTab(
-            String id, Phrase title, Predicate<Entity> offered, Function<Entity, Content> content) {
+            String id,
+            Phrase title,
+            Predicate<Subject> offered,
+            Function<Subject, Content> content) {
         /// The ID of content that goes on top of the overview instead of into a tab of its own.
         public static final String OVERVIEW = "overview";
     }

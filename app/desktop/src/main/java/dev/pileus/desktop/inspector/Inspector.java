@@ -6,9 +6,7 @@ import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
-import java.util.List;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
@@ -46,7 +44,7 @@ public final class Inspector implements Content {
         lifetime.follow(shell.selection().entity(), book::turnTo);
         var states = cluster.states();
         states.watch(
-                () -> shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream(),
+                () -> shell.selection().entity().get().stream().flatMap(one -> one.all().stream()),
                 lifetime);
         lifetime.follow(shell.selection().entity(), _ -> states.update());
         lifetime.follow(states.image(), book::update);

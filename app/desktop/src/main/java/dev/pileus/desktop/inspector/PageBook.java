@@ -9,6 +9,7 @@ import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class PageBook {
         this.page = lifetime.child();
     }
 
-    void turnTo(Optional<Entity> entity) {
+    void turnTo(Optional<Subject> entity) {
         page.close();
         page = lifetime.child();
         place.clear();
@@ -63,14 +64,14 @@ final class PageBook {
             case Entity.Member(String name) -> open(name);
             case Entity.Instance(String project, String name) ->
                     open(new InstanceKey(project, name));
-            case Entity.Several _,
-                    Entity.Group _,
+            case Entity.Group _,
                     Entity.Warning _,
                     Entity.Certificate _,
                     Entity.ExpectedMember _,
                     Entity.Operation _ ->
                     entity.ifPresent(this::openPlain);
-            case Entity resource when ResourceViews.of(resource).isPresent() -> openPlain(resource);
+            case Subject other when other.all().size() > 1 || ResourceViews.of(other).isPresent() ->
+                    openPlain(other);
             default -> openNothing();
         }
         entity.ifPresent(this::addTabs);
@@ -78,7 +79,7 @@ final class PageBook {
     }
 
     /// Adds the tabs that apply to an entity. A tab's content is created when it is first selected.
-    private void addTabs(Entity entity) {
+    private void addTabs(Subject entity) {
         if (place.isEmpty() || !(place.getFirst().lookup(".tab-pane") instanceof TabPane pane)) {
             return;
         }
@@ -147,7 +148,7 @@ final class PageBook {
                                         () -> forget(image));
     }
 
-    private void openPlain(Entity entity) {
+    private void openPlain(Subject entity) {
         var controller = new PlainController(entity, messages, shell.actions());
         place.add(Screens.INSPECTOR_PLAIN.open(messages, controller));
         reader =

@@ -4,7 +4,7 @@ import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import javafx.fxml.FXML;
@@ -17,7 +17,7 @@ import javafx.scene.layout.VBox;
 /// Controls the generic inspector page, for entities other than a single member or instance:
 /// groups, warnings, certificates, operations and so on.
 final class PlainController {
-    private final Entity entity;
+    private final Subject entity;
     private final Messages messages;
     private final Actions actions;
 
@@ -32,7 +32,7 @@ final class PlainController {
     private Facts lines;
     private ActionButtons offers;
 
-    PlainController(Entity entity, Messages messages, Actions actions) {
+    PlainController(Subject entity, Messages messages, Actions actions) {
         this.entity = entity;
         this.messages = messages;
         this.actions = actions;

@@ -15,6 +15,7 @@ import dev.pileus.model.server.AccessList;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Collection;
@@ -28,7 +29,7 @@ final class PlainPages {
     private PlainPages() {}
 
     /// Returns the page of an entity; empty if it is not in the cluster or has no generic page.
-    static Optional<PlainPage> of(Entity entity, ClusterImage image) {
+    static Optional<PlainPage> of(Subject entity, ClusterImage image) {
         return switch (entity) {
             case Entity.Group(var name) ->
                     image.groups().stream()
@@ -55,12 +56,12 @@ final class PlainPages {
                             .filter(operation -> operation.id().equals(id))
                             .findFirst()
                             .map(PlainPages::of);
-            case Entity.Several(var all) -> Optional.of(of(all));
+            case Subject several when several.all().size() > 1 -> Optional.of(of(several.all()));
             default -> ResourceViews.of(entity).flatMap(view -> view.pageOf(entity, image));
         };
     }
 
-    private static PlainPage of(List<Entity> several) {
+    private static PlainPage of(List<? extends Subject> several) {
         return new PlainPage(
                 Phrase.of("inspector.several", several.size()),
                 Tone.NEUTRAL,
@@ -68,7 +69,7 @@ final class PlainPages {
                 List.of(
                         lines(
                                 "inspector.several.names",
-                                several.stream().map(Entity::name).toList())));
+                                several.stream().map(Subject::name).toList())));
     }
 
     private static PlainPage of(ClusterGroup group, ClusterImage image) {

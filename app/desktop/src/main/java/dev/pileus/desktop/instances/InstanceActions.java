@@ -15,6 +15,7 @@ import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -127,7 +128,7 @@ public final class InstanceActions {
 
     /// Returns the selected instances; empty if the selection includes anything but existing
     /// instances.
-    private List<Instance> instances(Entity entity) {
+    private List<Instance> instances(Subject entity) {
         var found =
                 entity.all().stream()
                         .filter(Entity.Instance.class::isInstance)
@@ -141,7 +142,7 @@ public final class InstanceActions {
         return found.size() == entity.all().size() ? found : List.of();
     }
 
-    private Optional<Image> imageOf(Entity entity) {
+    private Optional<Image> imageOf(Subject entity) {
         return entity instanceof Entity.Image(var project, var fingerprint)
                 ? context.image().definitions().image(project, fingerprint)
                 : Optional.empty();
@@ -149,7 +150,7 @@ public final class InstanceActions {
 
     /// Changes the power state of the selected instances. Start and unfreeze run at once; a change
     /// that interrupts the instances shows its plan first.
-    private void change(Power power, Entity entity) {
+    private void change(Power power, Subject entity) {
         var instances = instances(entity).stream().filter(power::suits).toList();
         if (instances.isEmpty()) {
             // Does nothing: the instances changed state after the action was offered.
@@ -173,13 +174,13 @@ public final class InstanceActions {
         }
     }
 
-    private List<InstanceKey> keys(Entity entity) {
+    private List<InstanceKey> keys(Subject entity) {
         return entity.all().stream()
                 .map(one -> new InstanceKey(one.project(), one.name()))
                 .toList();
     }
 
-    private void delete(Entity entity) {
+    private void delete(Subject entity) {
         context.plans().propose(new InstanceRequest.Delete(keys(entity)));
     }
 
@@ -216,7 +217,7 @@ public final class InstanceActions {
                 .map(_ -> Phrase.of("instances.name.taken", name));
     }
 
-    private void takeSnapshots(Entity entity) {
+    private void takeSnapshots(Subject entity) {
         var instances = keys(entity);
         ask(
                 InstanceEdit.Kind.SNAPSHOT,

@@ -11,6 +11,7 @@ import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class InstanceWindow {
         add(Page.LOG, MaterialDesignT.TEXT_BOX_OUTLINE, entity -> instance(entity).isPresent());
     }
 
-    private void add(Page page, Ikon icon, Predicate<Entity> offered) {
+    private void add(Page page, Ikon icon, Predicate<Subject> offered) {
         context.offer(
                 Action.of(
                                 "instance." + page.word(),
@@ -89,14 +90,14 @@ public final class InstanceWindow {
                         .in(Action.Section.OPEN));
     }
 
-    private Optional<InstanceKey> instance(Entity entity) {
+    private Optional<InstanceKey> instance(Subject entity) {
         return entity instanceof Entity.Instance(var project, var name)
                 ? Optional.of(new InstanceKey(project, name))
                         .filter(key -> context.image().instance(key).isPresent())
                 : Optional.empty();
     }
 
-    private boolean isRunning(Entity entity) {
+    private boolean isRunning(Subject entity) {
         return instance(entity).filter(this::isRunning).isPresent();
     }
 

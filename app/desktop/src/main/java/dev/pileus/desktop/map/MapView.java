@@ -13,6 +13,7 @@ import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashSet;
@@ -111,15 +112,15 @@ public final class MapView implements Content {
                 .map(map -> map.dump(pills));
     }
 
-    private static Set<String> members(Optional<Entity> entity) {
+    private static Set<String> members(Optional<Subject> entity) {
         return entity.stream()
                 .flatMap(one -> one.all().stream())
                 .filter(Entity.Member.class::isInstance)
-                .map(Entity::name)
+                .map(Subject::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static @Nullable InstanceKey instance(Optional<Entity> entity) {
+    private static @Nullable InstanceKey instance(Optional<Subject> entity) {
         return entity.orElse(null) instanceof Entity.Instance(var project, var name)
                 ? new InstanceKey(project, name)
                 : null;

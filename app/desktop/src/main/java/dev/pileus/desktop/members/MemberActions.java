@@ -10,6 +10,7 @@ import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class MemberActions {
 
     /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
     /// answer, or this client is restricted.
-    private Optional<Phrase> silence(Entity entity) {
+    private Optional<Phrase> silence(Subject entity) {
 
         return member(entity)
                 .filter(MemberImage::isSilent)
@@ -126,7 +127,7 @@ public final class MemberActions {
     }
 
     /// Returns the rolling maintenance or the repair that forbids changing a selected member.
-    private Optional<Phrase> conflict(Entity entity) {
+    private Optional<Phrase> conflict(Subject entity) {
         var work = OwnWork.of(cluster.image().get());
         return named(entity).stream()
                 .flatMap(name -> work.refusal(name).stream())
@@ -140,7 +141,7 @@ public final class MemberActions {
                 : Optional.empty();
     }
 
-    private List<InstanceKey> rescuable(Entity entity) {
+    private List<InstanceKey> rescuable(Subject entity) {
         return member(entity)
                 .filter(MemberImage::isSilent)
                 .map(member ->
@@ -148,18 +149,18 @@ public final class MemberActions {
                 .orElse(List.of());
     }
 
-    private List<InstanceKey> stopped(Entity entity) {
+    private List<InstanceKey> stopped(Subject entity) {
         return entity instanceof Entity.Member(var name) ? leftStopped.on(name) : List.of();
     }
 
     /// Returns the names of the selected members; empty if the selection holds anything else.
-    private List<String> named(Entity entity) {
+    private List<String> named(Subject entity) {
         return entity.all().stream().allMatch(one -> member(one).isPresent())
-                ? entity.all().stream().map(Entity::name).toList()
+                ? entity.all().stream().map(Subject::name).toList()
                 : List.of();
     }
 
-    private List<InstanceKey> instances(Entity entity) {
+    private List<InstanceKey> instances(Subject entity) {
         var keys =
                 entity.all().stream()
                         .filter(Entity.Instance.class::isInstance)
@@ -170,11 +171,11 @@ public final class MemberActions {
         return keys.size() == entity.all().size() ? keys : List.of();
     }
 
-    private Predicate<Entity> members(Predicate<MemberImage> wanted) {
+    private Predicate<Subject> members(Predicate<MemberImage> wanted) {
         return entity -> member(entity).filter(wanted).isPresent();
     }
 
-    private Optional<MemberImage> member(Entity entity) {
+    private Optional<MemberImage> member(Subject entity) {
         return entity instanceof Entity.Member(var name)
                 ? cluster.image().get().member(name)
                 : Optional.empty();

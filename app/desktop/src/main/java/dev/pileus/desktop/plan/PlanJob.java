@@ -1,6 +1,6 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 
 /// A proposed change with its subject and variants, kept from its proposal until its outcome is
@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param options at least one; the first is the default
 /// @param undoes whether it undoes an earlier change
-record PlanJob(Entity subject, List<PlanOption> options, boolean undoes) {
+record PlanJob(Subject subject, List<PlanOption> options, boolean undoes) {
     PlanJob {
         options = List.copyOf(options);
     }

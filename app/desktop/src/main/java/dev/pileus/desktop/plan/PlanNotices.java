@@ -6,7 +6,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class PlanNotices {
 
     /// The notices whose follow-up action, such as Undo, was clicked but has not started, by the
     /// changed entity.
-    private final Map<Entity, WindowNotice> waiting = new HashMap<>();
+    private final Map<Subject, WindowNotice> waiting = new HashMap<>();
 
     /// Creates the outcome reporter for one connection.
     ///
@@ -55,7 +55,7 @@ final class PlanNotices {
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
-    void started(Entity subject) {
+    void started(Subject subject) {
         Optional.ofNullable(waiting.remove(subject)).ifPresent(shell.notices()::remove);
     }
 

@@ -18,7 +18,7 @@ import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -137,7 +137,7 @@ public final class PlanService {
 
     /// Opens the plan dialog for a database repair. A repair has no change request, since it is
     /// based on what the wizard has read from the members' disks.
-    public void propose(Entity subject, Supplier<? extends PlannedChange> repair) {
+    public void propose(Subject subject, Supplier<? extends PlannedChange> repair) {
         propose(new PlanJob(subject, List.of(new PlanOption(Phrase.verbatim(""), repair)), false));
     }
 
@@ -183,7 +183,7 @@ public final class PlanService {
 
     /// Returns a job whose retry skips the completed steps. A retry reruns the same plan, except
     /// that an undo is planned anew from the cluster's current state.
-    private PlanJob resumable(Entity subject, List<PlanOption> options, boolean undoes) {
+    private PlanJob resumable(Subject subject, List<PlanOption> options, boolean undoes) {
         var retried =
                 options.stream()
                         .map(option ->
@@ -203,13 +203,13 @@ public final class PlanService {
 
     /// Returns whether a running change affects the entity or, for a multiple selection, any entity
     /// in it.
-    public boolean isChanging(Entity subject) {
+    public boolean isChanging(Subject subject) {
         return running.concerns(subject);
     }
 
     /// Returns the outcome of the latest change to an entity; empty if there was none or it is
     /// still running.
-    public Optional<Outcome> lastOutcome(Entity subject) {
+    public Optional<Outcome> lastOutcome(Subject subject) {
         return running.latest(subject)
                 .flatMap(execution -> execution.status().getValue().outcome());
     }
@@ -273,11 +273,11 @@ public final class PlanService {
     /// operation. Does nothing if no change is running.
     ///
     /// @param share 0 to 1; negative while unknown
-    public void tell(Entity subject, Phrase what, double share) {
+    public void tell(Subject subject, Phrase what, double share) {
         running.of(subject).ifPresent(plan -> plan.run().tell(what, share));
     }
 
-    private static Outcome brokenOff(Entity subject) {
+    private static Outcome brokenOff(Subject subject) {
         var remark =
                 new Remark(
                         Tone.DANGER,
@@ -329,7 +329,7 @@ public final class PlanService {
         notices.follow(report(job, ended), () -> follow(job.subject(), next));
     }
 
-    private void follow(Entity subject, FollowUp next) {
+    private void follow(Subject subject, FollowUp next) {
         var option =
                 new PlanOption(
                         Phrase.verbatim(""), () -> next.change().apply(cluster.image().get()));

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Set;
 /// evacuation and an edit of one member. FX thread only.
 final class RunningPlans {
     private final List<RunningPlan> entries = new ArrayList<>();
-    private final Map<Entity, PlanRun> latest = new HashMap<>();
+    private final Map<Subject, PlanRun> latest = new HashMap<>();
     private int started;
 
     /// A change that is running, with its job and progress.
@@ -45,18 +45,18 @@ final class RunningPlans {
     }
 
     /// Returns the most recently started change to an entity, even if it has ended.
-    Optional<PlanRun> latest(Entity subject) {
+    Optional<PlanRun> latest(Subject subject) {
         return Optional.ofNullable(latest.get(subject));
     }
 
     /// Returns the oldest running change to exactly this entity.
-    Optional<RunningPlan> of(Entity subject) {
+    Optional<RunningPlan> of(Subject subject) {
         return entries.stream().filter(entry -> entry.job().subject().equals(subject)).findFirst();
     }
 
     /// Returns whether a running change affects the entity or, for a multiple selection, any entity
     /// in it.
-    boolean concerns(Entity subject) {
+    boolean concerns(Subject subject) {
         var asked = Set.copyOf(subject.all());
         return entries.stream()
                 .flatMap(entry -> entry.job().subject().all().stream())

@@ -5,7 +5,7 @@ import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
@@ -43,7 +43,7 @@ public interface ResourceView<T> {
     String detail(T resource);
 
     /// Returns an entity's page; empty if the cluster does not list it.
-    default Optional<PlainPage> pageOf(Entity entity, ClusterImage cluster) {
+    default Optional<PlainPage> pageOf(Subject entity, ClusterImage cluster) {
         return kind().find(entity, cluster.definitions()).map(found -> page(found, cluster));
     }
 }

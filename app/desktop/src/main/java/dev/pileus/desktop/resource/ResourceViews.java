@@ -1,7 +1,7 @@
 package dev.pileus.desktop.resource;
 
 import dev.pileus.model.resource.internal.ResourceKinds;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class ResourceViews {
     private ResourceViews() {}
 
     /// Returns the view of an entity's kind; empty if none is registered for it.
-    public static Optional<ResourceView<?>> of(Entity entity) {
+    public static Optional<ResourceView<?>> of(Subject entity) {
         return ResourceKinds.of(entity)
                 .flatMap(kind -> ALL.stream().filter(view -> view.kind().equals(kind)).findFirst());
     }

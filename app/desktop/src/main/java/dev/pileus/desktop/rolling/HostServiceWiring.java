@@ -8,6 +8,7 @@ import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.rolling.internal.HostWatch;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -40,7 +41,7 @@ final class HostServiceWiring {
                 shell.selection().entity(),
                 chosen ->
                         watch.select(
-                                chosen.filter(Entity.Member.class::isInstance).map(Entity::name)));
+                                chosen.filter(Entity.Member.class::isInstance).map(Subject::name)));
         add("services.hosts", MaterialDesignS.SERVER_NETWORK, this::edit);
         add("services.again", MaterialDesignR.REFRESH, watch::askAgain);
     }

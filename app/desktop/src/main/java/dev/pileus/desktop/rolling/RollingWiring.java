@@ -8,6 +8,7 @@ import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -87,19 +88,19 @@ public final class RollingWiring implements AutoCloseable {
         return new RollingPage(context, session, messages, shown).node();
     }
 
-    private boolean isOffered(Entity entity) {
+    private boolean isOffered(Subject entity) {
         ClusterImage image = context.image().getValue();
         return image.cluster().enabled()
                 && (entity instanceof Entity.Console
                         || entity.all().stream().allMatch(Entity.Member.class::isInstance));
     }
 
-    private void start(Entity entity) {
+    private void start(Subject entity) {
         new RunDecisions(context, session)
                 .start(
                         entity instanceof Entity.Console
                                 ? List.of()
-                                : entity.all().stream().map(Entity::name).toList());
+                                : entity.all().stream().map(Subject::name).toList());
     }
 
     /// Stops executing the rolling run, which stays saved. Blocks; call it before the connection is

@@ -11,6 +11,7 @@ import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 ///
 /// @param volumes finds a volume that the window has listed
 public record ScheduleActions(
-        ClusterContext context, Function<Entity, Optional<StorageVolume>> volumes) {
+        ClusterContext context, Function<Subject, Optional<StorageVolume>> volumes) {
     static final String OF_INSTANCE = "instance.schedule";
 
     /// Registers the actions until the connection ends.
@@ -38,7 +39,7 @@ public record ScheduleActions(
                                         settings(entity, context.image())
                                                 .ifPresent(settings ->
                                                         edit(
-                                                                entity,
+                                                                (Entity.Instance) entity,
                                                                 settings,
                                                                 UnaryOperator.identity())))
                         .unless(entity ->
@@ -57,7 +58,7 @@ public record ScheduleActions(
 
     /// Returns an instance's snapshot settings; empty while its member does not answer, since Incus
     /// then lists it without configuration.
-    static Optional<SnapshotSettings> settings(Entity instance, ClusterImage image) {
+    static Optional<SnapshotSettings> settings(Subject instance, ClusterImage image) {
         return image.instance(new InstanceKey(instance.project(), instance.name()))
                 .filter(found -> !States.silent(image).contains(found.location()))
                 .map(found -> SnapshotSettings.of(found, image));

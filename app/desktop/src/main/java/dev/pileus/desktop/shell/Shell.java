@@ -13,6 +13,7 @@ import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -216,7 +217,7 @@ public final class Shell {
     }
 
     /// Runs an action, or shows a notice with the reason why it is currently unavailable.
-    public void perform(Action action, Entity entity) {
+    public void perform(Action action, Subject entity) {
         actions.perform(action, entity);
     }
 
@@ -313,11 +314,11 @@ public final class Shell {
         }
 
         private Stream<SearchHit> hit(
-                Action action, Entity target, SearchQuery query, Messages messages) {
+                Action action, Subject target, SearchQuery query, Messages messages) {
             var title = messages.text(action.title());
             var name =
-                    target instanceof Entity.Several(var all)
-                            ? messages.text("inspector.several", all.size())
+                    target.all().size() > 1
+                            ? messages.text("inspector.several", target.all().size())
                             : shell.projects().qualify(target.name(), target.project());
             // Ignores the selected entity's name in the query when matching the action's title, so
             // that "stop web1" ranks the Stop action the same whether or not web1 is selected.

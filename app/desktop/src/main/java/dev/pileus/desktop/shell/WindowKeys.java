@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -104,12 +105,12 @@ final class WindowKeys {
         return targets().anyMatch(target -> acts(key, target));
     }
 
-    private Stream<Entity> targets() {
+    private Stream<Subject> targets() {
         return Stream.concat(
                 shell.selection().entity().get().stream(), Stream.of(new Entity.Console()));
     }
 
-    private boolean acts(KeyEvent key, Entity target) {
+    private boolean acts(KeyEvent key, Subject target) {
         var action =
                 shell.actions().all().stream()
                         .filter(one -> isFor(one, key) && one.offered().test(target))

@@ -11,7 +11,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
@@ -59,8 +59,8 @@ public final class ClusterViews {
 
     /// Clears the selection if any selected entity is hidden, so that keys such as Delete cannot
     /// act on it.
-    private void keepSelectionIf(Predicate<Entity> visible) {
-        if (!shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream()
+    private void keepSelectionIf(Predicate<Subject> visible) {
+        if (!shell.selection().entity().get().map(Subject::all).orElse(List.of()).stream()
                 .allMatch(visible)) {
             shell.selection().clear();
         }

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 /// A table row that keeps its identity when its value changes, which preserves the selection and
 /// the scroll position.
 final class EntityRow<T> {
-    private final Entity entity;
+    private final Subject entity;
     private final ReadOnlyObjectWrapper<T> value;
     private @Nullable String text;
 
-    EntityRow(Entity entity, T value) {
+    EntityRow(Subject entity, T value) {
         this.entity = entity;
         this.value = new ReadOnlyObjectWrapper<>(value);
     }
 
-    Entity entity() {
+    Subject entity() {
         return entity;
     }
 

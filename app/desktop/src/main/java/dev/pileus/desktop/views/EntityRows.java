@@ -1,6 +1,6 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 /// cluster state.
 final class EntityRows<T> {
     private final TableDefinition<T> listing;
-    private Map<Entity, EntityRow<T>> rows = Map.of();
+    private Map<Subject, EntityRow<T>> rows = Map.of();
 
     EntityRows(TableDefinition<T> listing) {
         this.listing = listing;
@@ -62,7 +62,7 @@ final class EntityRows<T> {
     }
 
     private void replace(List<T> values) {
-        var next = LinkedHashMap.<Entity, EntityRow<T>>newLinkedHashMap(values.size());
+        var next = LinkedHashMap.<Subject, EntityRow<T>>newLinkedHashMap(values.size());
         for (var value : values) {
             var entity = listing.entity(value);
             var known = rows.get(entity);

@@ -6,7 +6,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.Collection;
 import java.util.Comparator;
@@ -139,7 +139,7 @@ final class EntityTable<T> {
     }
 
     /// Selects the rows of a selection made elsewhere in the window, and scrolls to it.
-    void mark(Optional<Entity> entity) {
+    void mark(Optional<Subject> entity) {
         var model = view.getSelectionModel();
         if (arranging || selected().equals(entity)) {
             return;
@@ -201,7 +201,7 @@ final class EntityTable<T> {
         return filter.isEmpty() || filter.lets(field -> fields.of(row, field));
     }
 
-    private void select(List<Entity> entities) {
+    private void select(List<? extends Subject> entities) {
         var wanted = new HashSet<>(entities);
         var items = view.getItems();
         int[] indices =
@@ -213,8 +213,8 @@ final class EntityTable<T> {
         }
     }
 
-    private Optional<Entity> selected() {
-        return Entity.of(
+    private Optional<Subject> selected() {
+        return Subject.of(
                 view.getSelectionModel().getSelectedItems().stream()
                         .filter(Objects::nonNull)
                         .map(EntityRow::entity)

@@ -6,7 +6,7 @@ import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ record ResourceTable<T>(
     }
 
     @Override
-    public Entity entity(T row) {
+    public Subject entity(T row) {
         return kind.subject(row);
     }
 

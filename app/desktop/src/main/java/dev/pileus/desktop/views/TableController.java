@@ -9,7 +9,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,7 +119,7 @@ final class TableController<T> {
     /// row on, then all others. Returns none while the table is hidden.
     ///
     /// @param position of the scroll bar, from 0 to 1
-    private Stream<Entity> rowsFrom(double position) {
+    private Stream<Subject> rowsFrom(double position) {
         if (root.getScene() == null) {
             return Stream.empty();
         }
@@ -148,7 +148,7 @@ final class TableController<T> {
 
     /// Returns whether an entity is in the selected project, or is a network, image or profile that
     /// this project shares with the default project.
-    private boolean isShown(Entity entity, ClusterImage image) {
+    private boolean isShown(Subject entity, ClusterImage image) {
 
         var chosen = shell.projects().chosen().get();
         return shell.projects().shows(entity.project())

@@ -7,7 +7,7 @@ import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -42,7 +42,7 @@ interface TableDefinition<T> {
     List<T> rows(ClusterImage image);
 
     /// Returns the entity that identifies a row across updates of the cluster state.
-    Entity entity(T row);
+    Subject entity(T row);
 
     /// Returns the ID of the action behind the add button; empty if there is none.
     default Optional<String> adding() {

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.request.WarningRequest;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.warnings.WarningChange.Kind;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class WarningActions {
                 entity -> context.plans().run(new WarningRequest(kind, uuids(entity))));
     }
 
-    private boolean appliesTo(Kind kind, Entity entity) {
+    private boolean appliesTo(Kind kind, Subject entity) {
         var uuids = Set.copyOf(uuids(entity));
         return !uuids.isEmpty()
                 && context.image().warnings().stream()
@@ -55,10 +56,10 @@ public final class WarningActions {
                                 uuids.contains(warning.uuid()) && kind.appliesTo(warning));
     }
 
-    private static List<String> uuids(Entity entity) {
+    private static List<String> uuids(Subject entity) {
         return entity.all().stream()
                 .filter(Entity.Warning.class::isInstance)
-                .map(Entity::name)
+                .map(Subject::name)
                 .toList();
     }
 }

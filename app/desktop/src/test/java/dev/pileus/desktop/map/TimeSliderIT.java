@@ -19,6 +19,7 @@ import dev.pileus.model.history.HistoryRecorder;
 import dev.pileus.model.history.HistoryStore;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.timeline.TimelineTrack;
@@ -178,7 +179,7 @@ class TimeSliderIT {
     @Test
     void nothingOnAPastMapActsAndNoVerdictIsShown() {
         open("1440x900");
-        var ran = new CopyOnWriteArrayList<Entity>();
+        var ran = new CopyOnWriteArrayList<Subject>();
         Desktop.act(() -> {
             var title = Phrase.verbatim("Evacuate");
             var action =

@@ -65,7 +65,7 @@ class FrameIT {
         assertThat(
                         FxThread.ask(() ->
                                 console.shell().selection().entity().get().orElseThrow().all()))
-                .containsExactly(new Entity.Member("node2"), new Entity.Member("node6"));
+                .isEqualTo(List.of(new Entity.Member("node2"), new Entity.Member("node6")));
         assertThat(console.says("Evacuated · does not answer")).isTrue();
         console.photograph("silent-members");
 

@@ -7,6 +7,7 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,7 +82,7 @@ class KeyboardIT {
                         () -> assertThat(selected(console)).contains(new Entity.Member(member)));
     }
 
-    private static Optional<Entity> selected(SampleConsole console) {
+    private static Optional<Subject> selected(SampleConsole console) {
         return FxThread.ask(() -> console.shell().selection().entity().get());
     }
 }

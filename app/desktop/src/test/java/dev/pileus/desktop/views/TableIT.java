@@ -11,6 +11,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -307,7 +308,7 @@ class TableIT {
                         .toList());
     }
 
-    private Optional<Entity> selected() {
+    private Optional<Subject> selected() {
         return FxThread.ask(() ->
                 Optional.ofNullable(table().getSelectionModel().getSelectedItem())
                         .map(row -> ((EntityRow<?>) row).entity()));

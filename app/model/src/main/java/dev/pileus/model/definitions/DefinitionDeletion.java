@@ -8,6 +8,7 @@ import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -124,7 +125,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
                 .toList();
     }
 
-    private <S extends Entity> Step step(ResourceKind<S, ?, ?> kind, Entity entity) {
+    private <S extends Subject> Step step(ResourceKind<S, ?, ?> kind, Entity entity) {
         var descriptor = kind.descriptor();
         return new Step(
                 entity.name(),
@@ -134,7 +135,8 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
                 new Delete<>(kind, descriptor.subject().cast(entity)));
     }
 
-    private record Delete<S extends Entity>(ResourceKind<S, ?, ?> kind, S subject) implements Task {
+    private record Delete<S extends Subject>(ResourceKind<S, ?, ?> kind, S subject)
+            implements Task {
         @Override
         public void run(ServerApi server) {
             kind.delete(server, subject);

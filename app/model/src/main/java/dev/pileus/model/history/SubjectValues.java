@@ -12,8 +12,8 @@ import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -108,7 +108,7 @@ record SubjectValues<T>(
 
     private static <T> Optional<SubjectValues<T>> of(ResourceKind<?, T, ?> resource) {
         var kind = HistorySubject.kindOf(resource.descriptor().collection());
-        Function<T, Entity> subject = resource::subject;
+        Function<T, Subject> subject = resource::subject;
         return resource.history()
                 .map(fields ->
                         new SubjectValues<>(

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /// Identifies a member, instance, pool or other cluster resource that can be selected and acted
 /// upon. Holds names only; the current state is in [ClusterImage].
-public sealed interface Entity {
+public sealed interface Entity extends Subject {
     /// Returns the only entity of a list, a [Several] if there are more, or empty if there is none.
     static Optional<Entity> of(List<Entity> all) {
         return all.size() > 1 ? Optional.of(new Several(all)) : all.stream().findFirst();
@@ -20,15 +20,15 @@ public sealed interface Entity {
         return of(names.stream().<Entity>map(Member::new).toList()).orElseThrow();
     }
 
-    /// Returns the display name.
+    @Override
     String name();
 
-    /// Returns the project's name; empty if the entity belongs to no project.
+    @Override
     default String project() {
         return "";
     }
 
-    /// Returns the entities of a multiple selection, otherwise a list of this entity alone.
+    @Override
     default List<Entity> all() {
         return List.of(this);
     }

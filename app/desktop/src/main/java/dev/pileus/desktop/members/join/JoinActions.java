@@ -11,6 +11,7 @@ import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class JoinActions {
                 .orElse(ExpectedMember.DEFAULT);
     }
 
-    private Optional<ExpectedMember> expected(Entity entity) {
+    private Optional<ExpectedMember> expected(Subject entity) {
         return entity instanceof Entity.ExpectedMember(var name)
                 ? ExpectedMember.of(context.image()).stream()
                         .filter(one -> one.name().equals(name))
@@ -112,7 +113,7 @@ public final class JoinActions {
                         close));
     }
 
-    private void copyToken(Entity entity) {
+    private void copyToken(Subject entity) {
         expected(entity)
                 .flatMap(ExpectedMember::token)
                 .ifPresent(token -> {
@@ -144,7 +145,7 @@ public final class JoinActions {
                                 List.of()));
     }
 
-    private void showSteps(Entity entity) {
+    private void showSteps(Subject entity) {
         expected(entity)
                 .ifPresent(one ->
                         one.token()
@@ -160,7 +161,7 @@ public final class JoinActions {
                                                         close))));
     }
 
-    private void revoke(Entity entity) {
+    private void revoke(Subject entity) {
         context.plans().run(new ClusterRequest.RevokeToken(entity.name()));
     }
 }

@@ -19,8 +19,8 @@ import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
@@ -86,7 +86,7 @@ public record SharedEdit(
     /// Plans the replacement of a configuration; empty if it is known that no instance uses it.
     ///
     /// @param etag of the version that was edited; may be empty
-    public static <S extends Entity, T, U extends Record> Optional<SharedEdit> of(
+    public static <S extends Subject, T, U extends Record> Optional<SharedEdit> of(
             SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
         var wanted = kind.toFields(update);
         var before = kind.find(subject, image.definitions()).map(kind::fields).orElse(wanted);
@@ -101,7 +101,7 @@ public record SharedEdit(
         return plan.users.isEmpty() && plan.doubts.isEmpty() ? Optional.empty() : Optional.of(plan);
     }
 
-    private static <S extends Entity, T> SharedEdit of(
+    private static <S extends Subject, T> SharedEdit of(
             SharedWrite<S, T, ?> write, ClusterImage image) {
         var kind = write.kind();
         var subject = write.subject();
@@ -152,7 +152,7 @@ public record SharedEdit(
         return doubts;
     }
 
-    public Entity subject() {
+    public Subject subject() {
         return write.subject();
     }
 

@@ -6,7 +6,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param base the version that an edit replaces as a whole; empty for an undo, which needs only
 ///   its own fields to be untouched
-public record SharedWrite<S extends Entity, T, U extends Record>(
+public record SharedWrite<S extends Subject, T, U extends Record>(
         SharedKind<S, T, U> kind,
         S subject,
         List<FieldChange> changes,

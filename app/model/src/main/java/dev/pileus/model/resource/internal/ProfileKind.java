@@ -12,6 +12,7 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -80,7 +81,7 @@ public final class ProfileKind implements SharedKind<Entity.Profile, Profile, Pr
     }
 
     @Override
-    public boolean isPermanent(Entity subject) {
+    public boolean isPermanent(Subject subject) {
         return subject.name().equals(Project.DEFAULT);
     }
 

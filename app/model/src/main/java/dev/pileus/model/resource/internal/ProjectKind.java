@@ -7,6 +7,7 @@ import dev.pileus.client.Versioned;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public final class ProjectKind implements ResourceKind<Entity.Project, Project, 
     }
 
     @Override
-    public boolean isPermanent(Entity subject) {
+    public boolean isPermanent(Subject subject) {
         return subject.name().equals(Project.DEFAULT);
     }
 

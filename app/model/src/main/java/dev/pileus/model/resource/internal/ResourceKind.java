@@ -4,7 +4,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterSource;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// @param <S> identifies one resource; that of a nested resource also names its parent
 /// @param <T> the resource as the server reports it
 /// @param <U> its writable part
-public interface ResourceKind<S extends Entity, T, U extends Record> {
+public interface ResourceKind<S extends Subject, T, U extends Record> {
     /// The constants of a kind.
     ///
     /// @param id completes message keys, which plan files store, so it never changes
@@ -58,7 +58,7 @@ public interface ResourceKind<S extends Entity, T, U extends Record> {
     Optional<Function<T, SharedConfig>> history();
 
     /// Returns whether servers never delete the resource.
-    default boolean isPermanent(Entity subject) {
+    default boolean isPermanent(Subject subject) {
         return false;
     }
 
@@ -67,12 +67,12 @@ public interface ResourceKind<S extends Entity, T, U extends Record> {
     }
 
     /// Returns whether a resource is among those that a project uses.
-    default boolean serves(Entity subject, String project, ClusterDefinitions definitions) {
+    default boolean serves(Subject subject, String project, ClusterDefinitions definitions) {
         return isClusterWide()
                 || subject.project().equals(definitions.home(project, descriptor().feature()));
     }
 
-    default Optional<T> find(Entity subject, ClusterDefinitions definitions) {
+    default Optional<T> find(Subject subject, ClusterDefinitions definitions) {
         return in(definitions).stream().filter(one -> subject(one).equals(subject)).findFirst();
     }
 

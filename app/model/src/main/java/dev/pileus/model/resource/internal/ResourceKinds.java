@@ -1,6 +1,6 @@
 package dev.pileus.model.resource.internal;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class ResourceKinds {
     private ResourceKinds() {}
 
     /// Returns an entity's kind; empty if none is registered for it.
-    public static Optional<ResourceKind<?, ?, ?>> of(Entity entity) {
+    public static Optional<ResourceKind<?, ?, ?>> of(Subject entity) {
         return Optional.ofNullable(BY_SUBJECT.get(entity.getClass()));
     }
 }

@@ -2,7 +2,7 @@ package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// A kind whose configuration reaches the instances that use it. Its edits get a plan that names
 /// those instances, a conflict check and an undo.
-public interface SharedKind<S extends Entity, T, U extends Record> extends ResourceKind<S, T, U> {
+public interface SharedKind<S extends Subject, T, U extends Record> extends ResourceKind<S, T, U> {
     SharedConfig toFields(U update);
 
     U fromFields(SharedConfig fields);

@@ -10,6 +10,7 @@ import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class ResourceKindsTest {
         assertThat(path).startsWith("/1.0/" + kind.descriptor().collection() + "/");
     }
 
-    private static <S extends Entity, U extends Record> void rewrite(
+    private static <S extends Subject, U extends Record> void rewrite(
             ResourceKind<S, ?, U> kind, Entity entity, ServerApi server) {
         var subject = kind.descriptor().subject().cast(entity);
         kind.update(server, subject, kind.read(server, subject).value(), "");
