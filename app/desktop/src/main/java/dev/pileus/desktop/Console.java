@@ -132,11 +132,6 @@ final class Console {
         return new ShellWindow(shell, settings, stage);
     }
 
-    /// Opens the window on a stage of its own.
-    void open(Stage stage) {
-        open(createWindow(stage), Optional.empty());
-    }
-
     /// Opens the cluster that was open last, in the background.
     void reopen() {
         last.reopen(lifetime);

@@ -85,7 +85,7 @@ final class LiveConsole extends TestWindow {
                                 Clock.systemUTC()));
         // a slow run must still find the buttons of a success
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
-        Desktop.act(() -> console.open(stage()));
+        Desktop.act(() -> console.open(console.createWindow(stage()), Optional.empty()));
     }
 
     /// Shows the cluster behind a unix socket and waits until all of it was read.

@@ -57,7 +57,7 @@ public final class SampleConsole extends TestWindow {
                                 services,
                                 Desktop.NO_LOOKUP,
                                 Desktop.CLOCK));
-        Desktop.act(() -> console.open(stage()));
+        Desktop.act(() -> console.open(console.createWindow(stage()), Optional.empty()));
         Desktop.settle();
     }
 

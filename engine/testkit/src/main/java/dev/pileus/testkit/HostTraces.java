@@ -176,15 +176,6 @@ record HostTraces(Path root) {
         }
     }
 
-    /// Mount points below the directory, in the order of mounting.
-    List<String> mounts() {
-        try {
-            return new DirectoryMounts(root).mountPoints();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the mounts", e);
-        }
-    }
-
     private void unmount() {
         try {
             new DirectoryMounts(root).release();

@@ -6,11 +6,6 @@ public final class Incus6Cluster extends IncusCluster {
         super(Peer.INCUS_6, options);
     }
 
-    /// Starts three members `m1` to `m3`.
-    public static Incus6Cluster start() {
-        return start(ClusterOptions.size(3));
-    }
-
     /// Starts a cluster with these options.
     ///
     /// @throws IllegalStateException when Incus 6.0 cannot run here, saying why

@@ -55,27 +55,10 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    public void closeInput() {
-        try {
-            process.getOutputStream().close();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot close the input", e);
-        }
-    }
-
-    public boolean isAlive() {
-        return process.isAlive();
-    }
-
     /// Waits for the end of the command and of its output, and returns the exit code.
     public int awaitExit() {
         waitFor("the end", () -> !process.isAlive() && !reader.isAlive());
         return process.exitValue();
-    }
-
-    /// Sends SIGINT, as Ctrl+C does.
-    public void interrupt() {
-        process.children().forEach(child -> Command.of("kill", "-INT", "" + child.pid()).run());
     }
 
     /// Kills the command and its descendants, and waits for its end.

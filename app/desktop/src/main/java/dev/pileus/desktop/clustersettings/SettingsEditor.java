@@ -88,11 +88,6 @@ public final class SettingsEditor {
         lifetime.follow(context.shell().notices(), this::dropSent);
     }
 
-    /// Returns the value of a cluster-wide key on the server.
-    public String stored(String key) {
-        return state.get().stored(CLUSTER, key);
-    }
-
     /// Returns the edited value of a cluster-wide key, or the stored one while it is not edited. It
     /// also changes when the user discards the edits.
     public ObservableValue<String> value(String key) {

@@ -32,15 +32,6 @@ public final class MemberChanges {
         this.context = context;
     }
 
-    /// Previews the removal of a member.
-    ///
-    /// @param volumes the volumes by pool name; empty if they could not be read
-    MemberRemoval removal(String member, Optional<Map<String, List<StorageVolume>>> volumes) {
-        var planning = context.planning();
-        return new MemberRequest.Remove(member)
-                .draft(context.image(), volumes.map(planning::withVolumes).orElse(planning));
-    }
-
     /// Proposes the removal of a member after listing the custom volumes and querying Ceph, since
     /// the loaded cluster state has neither.
     void remove(String member) {

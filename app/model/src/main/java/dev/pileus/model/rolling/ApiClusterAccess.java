@@ -57,10 +57,6 @@ final class ApiClusterAccess implements ClusterAccess {
     private final InstantSource time;
     private final Supplier<ClusterImage> watched;
 
-    ApiClusterAccess(ClusterConnection connection, RunStore store, InstantSource time) {
-        this(connection, store, time, ClusterImage::nothing);
-    }
-
     ApiClusterAccess(
             ClusterConnection connection,
             RunStore store,

@@ -13,6 +13,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -54,7 +55,10 @@ class ApiClusterAccessTest {
         connection = ((Opening.Opened) connector.openUnanswered(saved)).cluster();
         access =
                 new ApiClusterAccess(
-                        connection, new RunStore(directory, "abc", Optional.empty()), time);
+                        connection,
+                        new RunStore(directory, "abc", Optional.empty()),
+                        time,
+                        ClusterImage::nothing);
     }
 
     @AfterEach

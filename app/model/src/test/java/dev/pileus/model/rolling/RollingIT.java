@@ -23,6 +23,7 @@ import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RunState.Status;
 import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -139,7 +140,8 @@ class RollingIT {
                         new ApiClusterAccess(
                                         connection,
                                         RunStore.of(directory, connection),
-                                        InstantSource.system())
+                                        InstantSource.system(),
+                                        ClusterImage::nothing)
                                 .survey()
                                 .image();
                 assertThat(second.versions(image).members(Standing.SILENT)).containsExactly(away);
@@ -230,7 +232,10 @@ class RollingIT {
                     .contains(other.marker().orElseThrow().remark());
             var access =
                     new ApiClusterAccess(
-                            connection, RunStore.of(elsewhere, connection), InstantSource.system());
+                            connection,
+                            RunStore.of(elsewhere, connection),
+                            InstantSource.system(),
+                            ClusterImage::nothing);
             assertThatThrownBy(() ->
                             access.claim(new RunMarker("other", "x", Optional.empty()), false))
                     .isInstanceOf(RollingRunner.RefusedException.class);

@@ -31,8 +31,4 @@ public final class Systemd {
     public void disable(String unit) {
         programs.output(SYSTEMCTL, "disable", "--now", unit);
     }
-
-    public boolean isActive(String unit) {
-        return programs.run(SYSTEMCTL, "is-active", "--quiet", unit).succeeded();
-    }
 }

@@ -33,9 +33,7 @@ final class JoinDialer {
     record Joiner(String id, String name, String address, String version) {}
 
     /// The result of connecting to a waiting server.
-    sealed interface Contact {
-        Joiner joiner();
-    }
+    sealed interface Contact {}
 
     /// An open connection on which both sides have proved the passphrase. Call [#release] after it
     /// ends.

@@ -12,8 +12,6 @@ import tools.jackson.databind.JsonNode;
 /// The map by which Incus or LXD has shifted the owners of files on disk, as they do where the
 /// kernel offers no idmapped mount. This server stores the IDs that the container sees.
 public record DiskIdMap(List<Range> ranges) {
-    public static final DiskIdMap NONE = new DiskIdMap(List.of());
-
     private static final long ID_COUNT = 1L << 32;
 
     /// The maximum number of ranges in an ID map: the kernel's limits for users and for groups,
@@ -32,7 +30,7 @@ public record DiskIdMap(List<Range> ranges) {
         }
     }
 
-    /// Parses the JSON ID map in a config key; a missing key stands for [#NONE].
+    /// Parses the JSON ID map in a config key; a missing key stands for an empty map.
     ///
     /// @throws ApiException 400 if the value is no ID map
     static DiskIdMap of(Map<String, String> config, String key) {

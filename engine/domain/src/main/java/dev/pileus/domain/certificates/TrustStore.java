@@ -34,11 +34,6 @@ public final class TrustStore {
     /// The CA-issued certificates that clients have presented, by fingerprint.
     private final Map<String, X509Certificate> issued = new ConcurrentHashMap<>();
 
-    /// Creates a trust store that trusts no certificate authority.
-    public TrustStore(Database database, InstantSource time) {
-        this(database, time, () -> CertificateAuthority.NONE);
-    }
-
     /// Creates a trust store that also fully trusts certificates issued by a certificate authority,
     /// unless they have an entry of their own. A revocation overrides every entry but a member's.
     public TrustStore(

@@ -263,8 +263,6 @@ public final class GroupsService {
     /// projects that are restricted to it.
     @FunctionalInterface
     public interface GroupUses {
-        GroupUses NONE = (reader, group) -> List.of();
-
         /// Combines several [GroupUses] into one, which lists the users of a cluster group, and
         /// updates their references to a renamed group, by calling each of them.
         static GroupUses of(GroupUses... uses) {

@@ -69,17 +69,4 @@ public record ImageRequest(
                 expiresAt,
                 profiles);
     }
-
-    /// Returns a copy that requires the image to have this fingerprint.
-    public ImageRequest expecting(String newFingerprint) {
-        return new ImageRequest(
-                newFingerprint,
-                filename,
-                isPublic,
-                autoUpdate,
-                properties,
-                aliases,
-                expiresAt,
-                profiles);
-    }
 }

@@ -92,26 +92,12 @@ public final class ImagesService {
                 ImageSelection.find(ImageSelection.in(reader, project), fingerprint).isPresent());
     }
 
-    /// Returns an image by alias or fingerprint.
-    ///
-    /// @param reference an alias, a fingerprint or a unique fingerprint prefix
-    /// @throws ApiException 404 if no image matches, 400 if several do
-    public Image resolve(String project, String reference) {
-        return database.read(reader -> {
-            var alias =
-                    AliasesRepository.find(
-                            reader, ImageSelection.owner(reader, project), reference);
-            var prefix = alias.map(found -> found.alias().target()).orElse(reference);
-            return ImageSelection.known(reader, project, prefix).image();
-        });
-    }
-
     /// Unpacks an image into an empty folder of this host: `metadata.yaml`, `templates` if there
     /// are any, and `rootfs`, with owners and modes as they are in the image. A member without the
     /// image fetches it from another one first. What is in the folder after a failure is for the
     /// caller to remove.
     ///
-    /// @param fingerprint the full fingerprint, as returned by [#resolve]
+    /// @param fingerprint the full fingerprint, as returned by [#get]
     public void unpack(String fingerprint, Path folder) {
         copies.requireHere(fingerprint);
         files.unpack(fingerprint, folder);

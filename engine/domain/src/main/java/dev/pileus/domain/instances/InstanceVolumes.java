@@ -22,10 +22,6 @@ public final class InstanceVolumes {
     private final LocalPools pools;
     private final VolumeCopier copier;
 
-    public InstanceVolumes(LocalPools pools) {
-        this(pools, VolumeCopier.BY_DRIVERS);
-    }
-
     public InstanceVolumes(LocalPools pools, VolumeCopier copier) {
         this.pools = pools;
         this.copier = copier;

@@ -9,8 +9,6 @@ import java.util.OptionalLong;
 /// @param leader the leader's id; empty if there is none or this member does not know it
 /// @param roles the roles by member id; members not listed are spares
 public record DatabaseRoles(OptionalLong leader, Map<Long, DatabaseRole> roles) {
-    public static final DatabaseRoles UNKNOWN = new DatabaseRoles(OptionalLong.empty(), Map.of());
-
     public DatabaseRoles {
         roles = Map.copyOf(roles);
     }

@@ -22,11 +22,6 @@ public final class Liveness {
     /// When each member last responded directly to this one, by id.
     private final Map<Long, Instant> contacts = new ConcurrentHashMap<>();
 
-    /// Creates a tracker in which all members initially count as online.
-    public Liveness(InstantSource time) {
-        this(time, _ -> false);
-    }
-
     /// Creates a tracker in which all members initially count as online, and this one always.
     ///
     /// @param isOwn tests whether an id is that of this member

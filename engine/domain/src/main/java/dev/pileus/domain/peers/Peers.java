@@ -74,41 +74,4 @@ public interface Peers {
     interface Reader {
         void read(InputStream stream) throws IOException;
     }
-
-    /// Returns the implementation for a standalone server.
-    static Peers none() {
-        return new NoPeers();
-    }
-
-    /// Reports no members, and throws `IllegalStateException` on any attempt to send.
-    static final class NoPeers implements Peers {
-        @Override
-        public List<Member> online() {
-            return List.of();
-        }
-
-        @Override
-        public boolean answers(RemoteMember member) {
-            return false;
-        }
-
-        @Override
-        public <A> A ask(RemoteMember member, Message<A> message) {
-            throw unknown(member);
-        }
-
-        @Override
-        public boolean fetch(RemoteMember member, Message<Message.Content> message, Reader reader) {
-            throw unknown(member);
-        }
-
-        @Override
-        public <A> A send(RemoteMember member, Message<A> message, InputStream stream) {
-            throw unknown(member);
-        }
-
-        private static IllegalStateException unknown(RemoteMember member) {
-            return new IllegalStateException("there is no member " + member.name());
-        }
-    }
 }

@@ -254,8 +254,6 @@ public final class ProfilesService {
     /// Reports which instances use a profile.
     @FunctionalInterface
     public interface ProfileUse {
-        ProfileUse NONE = (reader, profile) -> List.of();
-
         /// Returns the URLs of the instances that use the profile.
         ///
         /// @param profile its row in `profiles`

@@ -17,10 +17,6 @@ public final class CustomVolumes {
     private final LocalPools pools;
     private final VolumeCopier copier;
 
-    public CustomVolumes(LocalPools pools) {
-        this(pools, VolumeCopier.BY_DRIVERS);
-    }
-
     public CustomVolumes(LocalPools pools, VolumeCopier copier) {
         this.pools = pools;
         this.copier = copier;

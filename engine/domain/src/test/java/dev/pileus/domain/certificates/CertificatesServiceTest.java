@@ -18,6 +18,7 @@ import dev.pileus.domain.certificates.CertificatesService.CertificateUpdate;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.TokenOperations;
+import dev.pileus.trust.CertificateAuthority;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
@@ -66,7 +67,7 @@ class CertificatesServiceTest {
         admission =
                 new Admission(
                         certificates, (reader, newcomer, secret) -> Batch.empty(), settings, clock);
-        trust = new TrustStore(database, clock);
+        trust = new TrustStore(database, clock, () -> CertificateAuthority.NONE);
     }
 
     @AfterEach

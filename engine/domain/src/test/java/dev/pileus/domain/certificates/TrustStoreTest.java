@@ -46,7 +46,7 @@ class TrustStoreTest {
     @BeforeEach
     void open() {
         database = TestDatabase.standalone(folder);
-        trust = new TrustStore(database, clock);
+        trust = new TrustStore(database, clock, () -> CertificateAuthority.NONE);
     }
 
     @AfterEach

@@ -11,7 +11,6 @@ import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.groups.GroupsService.GroupUses;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ class GroupsServiceTest {
     @BeforeEach
     void open() {
         database = LocalDatabase.open(folder.resolve("global.db"), Schema.migrations());
-        groups = new GroupsService(database, GroupUses.NONE, events);
+        groups = new GroupsService(database, (_, _) -> List.of(), events);
         database.write(
                 Batch.builder()
                         .run("UPDATE nodes SET name = 'm1', address = '10.0.0.1:8443'")

@@ -1,5 +1,6 @@
 package dev.pileus.domain.images;
 
+import dev.pileus.api.Image;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
@@ -52,6 +53,11 @@ final class ImageCluster implements AutoCloseable {
             intake =
                     new ImageImportService(
                             database, here, files, copies, operations, events, clock);
+        }
+
+        Image aliased(String alias) {
+            var aliases = new ImageAliasesService(database, TestDatabase.silence());
+            return images.get("default", aliases.get("default", alias).target());
         }
 
         /// Imports a text, to the end.

@@ -77,7 +77,7 @@ class ImageRacesTest {
 
         assertThat(m1.importImage("hello", ImageRequest.plain()).err()).contains("already exists");
 
-        assertThat(m1.images.resolve("default", "mine").fingerprint()).isEqualTo(FINGERPRINT);
+        assertThat(m1.aliased("mine").fingerprint()).isEqualTo(FINGERPRINT);
     }
 
     @Test

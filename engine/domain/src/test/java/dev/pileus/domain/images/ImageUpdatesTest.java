@@ -122,7 +122,7 @@ class ImageUpdatesTest {
         updates.updateAll();
         var newer = FolderOfImages.fingerprint("second");
         await().until(() -> fingerprints().equals(List.of(newer)));
-        var image = server.images.resolve("default", "mine");
+        var image = server.aliased("mine");
         assertThat(image.fingerprint()).isEqualTo(newer);
         assertThat(image.aliases()).containsExactly(new Image.Alias("mine", "our own"));
         assertThat(image.isPublic()).isTrue();
@@ -157,7 +157,7 @@ class ImageUpdatesTest {
                                                 List.of()));
         var refreshed = server.end(updates.refresh("default", first));
         assertThat(refreshed.metadata()).containsEntry("refreshed", BooleanNode.TRUE);
-        var image = server.images.resolve("default", "mine");
+        var image = server.aliased("mine");
         assertThat(image.fingerprint()).isEqualTo(FolderOfImages.fingerprint("second"));
         assertThat(image.properties()).containsEntry("team", "a");
         assertThat(image.isPublic() || image.autoUpdate() || image.cached()).isFalse();
@@ -177,7 +177,7 @@ class ImageUpdatesTest {
                                 new ImageImportService.Delivery(
                                         server.files.parcel("third"), ImageRequest.plain(), true)));
         server.end(updates.refresh("default", image.fingerprint()));
-        var third = server.images.resolve("default", "mine").fingerprint();
+        var third = server.aliased("mine").fingerprint();
         assertThat(third).isEqualTo(FolderOfImages.fingerprint("third"));
         assertThat(server.end(updates.refresh("default", third)).err()).isEmpty();
     }

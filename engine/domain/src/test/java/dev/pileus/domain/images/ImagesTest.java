@@ -104,7 +104,7 @@ class ImagesTest {
         assertThat(operation.err()).isEmpty();
         assertThat(operation.text("fingerprint")).isEqualTo(FINGERPRINT);
         assertThat(operation.text("size")).isEqualTo("5");
-        var image = server.images.resolve("default", "hi");
+        var image = server.aliased("hi");
         assertThat(image).isEqualTo(server.images.get("default", FINGERPRINT.substring(0, 6)));
         assertThat(image.filename()).isEqualTo("hello.txt");
         assertThat(image.isPublic()).isTrue();
@@ -125,7 +125,17 @@ class ImagesTest {
                 server.importImage("broken", ImageRequest.plain()));
         assertFails(
                 "fingerprints don't match, got %s expected ffff".formatted(FINGERPRINT),
-                server.importImage("hello", ImageRequest.plain().expecting("ffff")));
+                server.importImage(
+                        "hello",
+                        new ImageRequest(
+                                "ffff",
+                                "",
+                                false,
+                                false,
+                                Map.of(),
+                                List.of(),
+                                Image.NEVER,
+                                List.of("default"))));
         assertFails("Alias \"taken\" already exists", server.importImage("hello", wish("taken")));
         assertFails(
                 "Profile not found",

@@ -12,6 +12,7 @@ import dev.pileus.domain.ForgetfulDatabase;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.instances.lifecycle.InstanceRelocation;
 import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.storage.PoolVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class InstanceRelocationTest {
     @TempDir Path folder;
     private final InstanceVolumes volumes =
-            new InstanceVolumes(pool -> PlainVolumes.in(folder).volumes(pool));
+            new InstanceVolumes(
+                    pool -> PlainVolumes.in(folder).volumes(pool), PoolVolume::createCopyOf);
     private TestServer server;
     private StoredInstance instance;
 

@@ -61,7 +61,7 @@ class RebuildTest {
                 .hasMessageContaining("not found");
         assertThatThrownBy(() -> rebuild(InstanceSource.copy("c1", "")))
                 .hasMessageContaining("Unknown source type");
-        server.instances.set(instance, Map.of("security.protection.delete", "true"));
+        server.set(instance, Map.of("security.protection.delete", "true"));
         assertThatThrownBy(() -> rebuild(InstanceSource.NONE)).hasMessageContaining("protected");
         assertThat(server.change(instance, "start", false)).isEmpty();
         assertThatThrownBy(() -> rebuild(InstanceSource.NONE)).hasMessageContaining("stopped");

@@ -35,7 +35,7 @@ public final class SharedPoolCluster implements AutoCloseable {
     public final WarningsService warnings;
 
     private final Clock clock = new Clock();
-    private final Liveness liveness = new Liveness(clock);
+    private final Liveness liveness = new Liveness(clock, _ -> false);
     private final Set<String> away = ConcurrentHashMap.newKeySet();
     private final Map<String, SharedPoolMember> members = new TreeMap<>();
 

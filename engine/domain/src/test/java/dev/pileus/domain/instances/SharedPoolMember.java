@@ -35,6 +35,7 @@ import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.SharedOrphans;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.IncompleteVolumes;
@@ -102,7 +103,7 @@ public final class SharedPoolMember {
                                 List.of(),
                                 events),
                         Instances::counts);
-        var places = new CustomVolumes(pools);
+        var places = new CustomVolumes(pools, PoolVolume::createCopyOf);
         var locks = new KeyedLocks();
         supervisor = server.keeper;
         volumes = new VolumesService(database, here, places, locks, events);

@@ -84,10 +84,10 @@ class SnapshotsTest {
     /// What the project no longer allows is refused before the instance stops or loses a file.
     @Test
     void doesNotGoBackToWhatCannotBe() throws IOException {
-        server.instances.set(instance, Map.of("security.privileged", "true"));
+        server.set(instance, Map.of("security.privileged", "true"));
         instance = server.again(instance);
         take("s");
-        server.instances.set(instance, Map.of("security.privileged", "false"));
+        server.set(instance, Map.of("security.privileged", "false"));
         server.restrict();
         assertThat(server.change(instance, "start", false)).isEmpty();
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
@@ -100,10 +100,10 @@ class SnapshotsTest {
     /// The project begins to forbid it when the instance has already been stopped for it.
     @Test
     void anInstanceRunsAgainAfterARestoreThatFailed() throws Exception {
-        server.instances.set(instance, Map.of("security.privileged", "true"));
+        server.set(instance, Map.of("security.privileged", "true"));
         instance = server.again(instance);
         take("s");
-        server.instances.set(instance, Map.of("security.privileged", "false"));
+        server.set(instance, Map.of("security.privileged", "false"));
         assertThat(server.change(instance, "start", false)).isEmpty();
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
         server.containers.whileEnding = server::restrict;
@@ -119,7 +119,7 @@ class SnapshotsTest {
         assertThat(server.change(instance, "start", false)).isEmpty();
         take("s");
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
-        server.instances.set(server.again(instance), Map.of("user.a", "later"));
+        server.set(server.again(instance), Map.of("user.a", "later"));
         assertThat(server.end(server.snapshots.restoring(instance, "s")).err()).isEmpty();
         assertThat(server.rootfs("c1").resolve("note")).hasContent("from the image");
         assertThat(server.again(instance).setting("user.a")).isEqualTo("b");
@@ -132,7 +132,7 @@ class SnapshotsTest {
 
     @Test
     void refusedNamesAreFreeAgain() {
-        server.instances.set(instance, Map.of("snapshots.pattern", "a/%d"));
+        server.set(instance, Map.of("snapshots.pattern", "a/%d"));
         instance = server.again(instance);
         for (var time = 0; time < 2; time++) {
             assertRefused(400, "Invalid snapshot name \"a/0\"", () -> begin(""));
@@ -164,7 +164,7 @@ class SnapshotsTest {
 
     @Test
     void forgetsThoseWhoseTimeIsOver() throws InterruptedException {
-        server.instances.set(instance, Map.of("snapshots.expiry", "1d"));
+        server.set(instance, Map.of("snapshots.expiry", "1d"));
         instance = server.again(instance);
         take("short");
         server.snapshots.expire(
@@ -179,7 +179,7 @@ class SnapshotsTest {
 
     @Test
     void leavesThoseOfABusyInstanceForLater() throws InterruptedException {
-        server.instances.set(instance, Map.of("snapshots.expiry", "1d"));
+        server.set(instance, Map.of("snapshots.expiry", "1d"));
         instance = server.again(instance);
         take("old");
         server.clock.turn(Duration.ofHours(25));

@@ -44,7 +44,7 @@ import dev.pileus.domain.members.MembersService;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.operations.TokenOperations;
-import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.peers.NoPeers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.storage.LocalPools;
@@ -123,7 +123,7 @@ public final class TestServer implements AutoCloseable {
         events = new EventHub(here, clock);
         var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
         operations = new OperationsService(database, here, events, clock, UUID::randomUUID, tokens);
-        volumes = new InstanceVolumes(pools);
+        volumes = new InstanceVolumes(pools, PoolVolume::createCopyOf);
         var unpacked = new ImageVolumes(database, here, pools, work);
         var folders = new PlainFolders();
         var removal = new InstanceRemoval(database, containers, volumes, events, work);
@@ -151,7 +151,7 @@ public final class TestServer implements AutoCloseable {
                         events,
                         clock,
                         new Random(1));
-        lists = new InstanceLists(database, here, containers, Peers.none());
+        lists = new InstanceLists(database, here, containers, new NoPeers());
         instances =
                 new InstancesService(
                         database,
@@ -226,7 +226,7 @@ public final class TestServer implements AutoCloseable {
                 () -> {
                     throw new IllegalStateException("Nobody asks for roles");
                 },
-                new Liveness(clock),
+                new Liveness(clock, _ -> false),
                 new ConfiguredCluster(new ConfigValues(open)),
                 List.of(),
                 events);
@@ -304,6 +304,11 @@ public final class TestServer implements AutoCloseable {
         var ended = operations.await(operation.id(), TIMEOUT);
         assertThat(ended.isFinished()).isTrue();
         return ended;
+    }
+
+    /// Sets configuration keys without validation.
+    void set(StoredInstance instance, Map<String, String> keys) {
+        database.change(reader -> InstanceStatements.set(Instances.latest(reader, instance), keys));
     }
 
     public StoredInstance again(StoredInstance instance) {

@@ -106,7 +106,7 @@ class HeartbeatsTest {
 
     @Test
     void othersHearWhoIsSilent() {
-        var other = new Liveness(cluster.clock);
+        var other = new Liveness(cluster.clock, _ -> false);
         round();
         dead.add(2L);
         round();
@@ -125,7 +125,7 @@ class HeartbeatsTest {
 
     @Test
     void aNewLeaderGoesOnWhereTheLastOneWas() {
-        var successor = new Liveness(cluster.clock);
+        var successor = new Liveness(cluster.clock, _ -> false);
         dead.add(2L);
         for (var round = 0; round < 6; round++) {
             round();

@@ -12,7 +12,7 @@ class LivenessTest {
     private static final Duration THRESHOLD = Duration.ofSeconds(20);
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-    private final Liveness liveness = new Liveness(now::get);
+    private final Liveness liveness = new Liveness(now::get, _ -> false);
 
     @Test
     void believesTheLeader() {

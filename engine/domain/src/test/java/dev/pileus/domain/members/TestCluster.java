@@ -39,7 +39,7 @@ final class TestCluster implements AutoCloseable, ClusterSettings {
                     .certificate();
 
     final FakeClock clock = new FakeClock();
-    final Liveness liveness = new Liveness(clock);
+    final Liveness liveness = new Liveness(clock, _ -> false);
     final LocalDatabase database;
     private final Map<Long, DatabaseRole> roles = new HashMap<>(Map.of(1L, DatabaseRole.VOTER));
     private RoleLimits limits = RoleLimits.DEFAULT;

@@ -33,7 +33,7 @@ class StaleCopiesTest {
         cluster = new SharedPoolCluster(folder);
         cluster.on("m1").create("c1", "local");
         instance = cluster.instance("c1").id();
-        volumes = new InstanceVolumes(cluster.on("m2").pools);
+        volumes = new InstanceVolumes(cluster.on("m2").pools, PoolVolume::createCopyOf);
         received = VolumeMoves.aside(instance, volumes.of("local", "c1"));
         received.create(VolumeSettings.DEFAULT);
     }

@@ -14,7 +14,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.peers.NoPeers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ class ForwardsTest {
                 new NetworksService(
                         database,
                         self,
-                        Peers.none(),
+                        new NoPeers(),
                         driver.host(),
                         List.of(driver),
                         new Random(7),
@@ -59,7 +59,7 @@ class ForwardsTest {
 
     private NetworkHost host() {
         return new NetworkHost(
-                networks, new NetworkLeases(networks, Peers.none(), new FakeNics(List.of())));
+                networks, new NetworkLeases(networks, new NoPeers(), new FakeNics(List.of())));
     }
 
     @AfterEach

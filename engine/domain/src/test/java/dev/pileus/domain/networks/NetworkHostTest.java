@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.database.Batch;
-import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.peers.NoPeers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class NetworkHostTest extends NetworksFixture {
         var networks = standalone();
         create(networks, "br0", Map.of());
         var nics = new FakeNics(List.of());
-        var host = new NetworkHost(networks, new NetworkLeases(networks, Peers.none(), nics));
+        var host = new NetworkHost(networks, new NetworkLeases(networks, new NoPeers(), nics));
         nics.byInstance.putAll(Map.of(1L, "02:00:00:00:00:01", 2L, "02:00:00:00:00:02"));
         nics.byInstance
                 .values()

@@ -8,6 +8,7 @@ import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.networks.NetworksService.NetworkUse;
 import dev.pileus.domain.peers.LocalPeers;
 import dev.pileus.domain.peers.Message.Done;
+import dev.pileus.domain.peers.NoPeers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.profiles.ProfileReferences;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ abstract class NetworksFixture {
 
     NetworkHost host(NetworksService networks, List<StaticLease> leases) {
         return new NetworkHost(
-                networks, new NetworkLeases(networks, Peers.none(), new FakeNics(leases)));
+                networks, new NetworkLeases(networks, new NoPeers(), new FakeNics(leases)));
     }
 
     NetworksService standalone() {
@@ -64,7 +65,7 @@ abstract class NetworksFixture {
     /// The other member does what it is asked to.
     private Peers others(LocalDatabase opened, ThisMember self) {
         var peers = new LocalPeers(opened, Set.of());
-        var other = service(opened, TestDatabase.member(2, "m2"), Peers.none(), List.of());
+        var other = service(opened, TestDatabase.member(2, "m2"), new NoPeers(), List.of());
         peers.handlers("m2")
                 .on(
                         HostTask.class,

@@ -20,7 +20,6 @@ import dev.pileus.domain.networks.ProjectNetworks;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.ProfileReferences;
 import dev.pileus.domain.profiles.ProfilesService;
-import dev.pileus.domain.profiles.ProfilesService.ProfileUse;
 import dev.pileus.domain.volumes.VolumeReferences;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -52,7 +51,7 @@ class ProjectsTest {
         profiles =
                 new ProfilesService(
                         database,
-                        ProfileUse.NONE,
+                        (_, _) -> List.of(),
                         new Devices(
                                 (reader, project, network) -> false, config -> Optional.empty()),
                         TestDatabase.silence());

@@ -11,7 +11,7 @@ import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.peers.NoPeers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class PoolsOfOneServerTest {
                 new StoragePoolsService(
                         database,
                         ThisMember.standalone(),
-                        Peers.none(),
+                        new NoPeers(),
                         List.of(host),
                         List.of(),
                         TestDatabase.silence());
@@ -67,7 +67,7 @@ class PoolsOfOneServerTest {
                 new StoragePoolsService(
                         slow,
                         ThisMember.standalone(),
-                        Peers.none(),
+                        new NoPeers(),
                         List.of(host),
                         List.of(),
                         TestDatabase.silence());

@@ -84,7 +84,7 @@ class VolumeMovesTest {
                         elsewhere,
                         List.of("s"),
                         VolumeSettings.DEFAULT,
-                        VolumeCopier.BY_DRIVERS);
+                        PoolVolume::createCopyOf);
         move(0, elsewhere);
         assertOnly(elsewhere);
     }
@@ -117,7 +117,7 @@ class VolumeMovesTest {
                         elsewhere,
                         List.of("s"),
                         VolumeSettings.DEFAULT,
-                        VolumeCopier.BY_DRIVERS);
+                        PoolVolume::createCopyOf);
         assertThatThrownBy(() -> move(2, elsewhere)).isInstanceOf(NoLeaderException.class);
         moves(0).finish(held, elsewhere, List.of(before, elsewhere));
         assertOnly(elsewhere);
@@ -137,7 +137,7 @@ class VolumeMovesTest {
                                         elsewhere,
                                         List.of("s"),
                                         VolumeSettings.DEFAULT,
-                                        VolumeCopier.BY_DRIVERS))
+                                        PoolVolume::createCopyOf))
                 .hasMessageContaining("snapshots");
         assertOnly(before);
         assertThat(folder.resolve("other/containers")).isEmptyDirectory();

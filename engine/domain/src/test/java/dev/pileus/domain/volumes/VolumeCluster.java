@@ -14,6 +14,7 @@ import dev.pileus.domain.operations.TokenOperations;
 import dev.pileus.domain.peers.LocalPeers;
 import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +62,8 @@ final class VolumeCluster implements AutoCloseable {
             member = here.name();
             places =
                     new CustomVolumes(
-                            PlainVolumes.in(folder.resolve(here.name()), SlowFolders::new));
+                            PlainVolumes.in(folder.resolve(here.name()), SlowFolders::new),
+                            PoolVolume::createCopyOf);
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
             operations =

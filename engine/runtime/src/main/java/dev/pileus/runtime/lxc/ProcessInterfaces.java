@@ -114,8 +114,6 @@ final class ProcessInterfaces {
 
     /// The host-side interface names of veth pairs.
     record VethPairs(Map<Pair, String> names) {
-        static final VethPairs NONE = new VethPairs(Map.of());
-
         private static final Path INTERFACES = Path.of("/sys/class/net");
 
         VethPairs {

@@ -67,8 +67,4 @@ public record EntryStatus(
     public int type() {
         return mode & TYPE;
     }
-
-    public boolean isSameFile(EntryStatus other) {
-        return version.device == other.version.device && version.inode == other.version.inode;
-    }
 }

@@ -63,9 +63,9 @@ class ArchiveFolderTest {
             var contents = upload.inspect();
             assertThat(contents.index().get("name").text()).isEqualTo("v1");
             assertThat(contents.directories()).containsOnly(snapshot, VOLUME);
-            upload.extract(VOLUME, target, DiskIdMap.NONE);
+            upload.extract(VOLUME, target, new DiskIdMap(List.of()));
             assertThat(shell(target, CENSUS)).isEqualTo(shell(source, CENSUS));
-            upload.extract(snapshot, target, DiskIdMap.NONE);
+            upload.extract(snapshot, target, new DiskIdMap(List.of()));
             assertThat(shell(target, CENSUS)).isEqualTo(before);
             assertThat(get(target, "twin", "user.bytes")).isEqualTo("0a00ff3d");
         }

@@ -7,6 +7,7 @@ import dev.pileus.runtime.lxc.ProcessInterfaces.VethPairs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class ProcessInterfacesTest {
 
     @Test
     void readsWhatTheProgramTells() {
-        var found = ProcessInterfaces.parse(JSON, VethPairs.NONE);
+        var found = ProcessInterfaces.parse(JSON, new VethPairs(Map.of()));
         var loopback = Objects.requireNonNull(found.get("lo"));
         var card = Objects.requireNonNull(found.get("eth0"));
         assertThat(loopback.addresses())

@@ -34,11 +34,6 @@ public final class TlsContext {
         }
     }
 
-    /// Returns the key and certificate that the server presents.
-    public ClientIdentity identity() {
-        return presented.identity();
-    }
-
     /// Returns the presented certificate chain as PEM text.
     public String certificate() {
         return presented.certificate();
@@ -84,11 +79,11 @@ public final class TlsContext {
         }
     }
 
-    /// The server's TLS identity with its PEM certificate and fingerprint, which are computed once
-    /// since every `GET /1.0` shows them.
-    private record Presented(ClientIdentity identity, String certificate, Fingerprint fingerprint) {
+    /// The server's PEM certificate and fingerprint, which are computed once since every `GET /1.0`
+    /// shows them.
+    private record Presented(String certificate, Fingerprint fingerprint) {
         Presented(ClientIdentity identity) {
-            this(identity, PemCertificates.text(identity.chain()), identity.fingerprint());
+            this(PemCertificates.text(identity.chain()), identity.fingerprint());
         }
     }
 }

@@ -114,7 +114,6 @@ final class SftpMessage {
         static final int NO_SUCH_FILE = 2;
         static final int PERMISSION_DENIED = 3;
         static final int FAILURE = 4;
-        static final int BAD_MESSAGE = 5;
         static final int UNSUPPORTED = 8;
 
         private PacketType() {}

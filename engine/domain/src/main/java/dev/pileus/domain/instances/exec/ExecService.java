@@ -61,14 +61,6 @@ public final class ExecService {
         this.secrets = secrets;
     }
 
-    /// Starts an operation that runs a command. With `wait-for-websocket`, the command starts once
-    /// the client has connected.
-    ///
-    /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
-    public Operation start(HostedInstance guest, InstanceExec wanted) {
-        return start(guest, wanted, false);
-    }
-
     /// Starts an operation that runs a command in an instance. With `wait-for-websocket`, the
     /// command starts once the client has connected.
     ///

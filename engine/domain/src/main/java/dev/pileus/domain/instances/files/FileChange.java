@@ -14,14 +14,6 @@ public record FileChange(
         OptionalLong gid,
         OptionalInt mode,
         Optional<Times> times) {
-    public static final FileChange NONE =
-            new FileChange(
-                    OptionalLong.empty(),
-                    OptionalLong.empty(),
-                    OptionalLong.empty(),
-                    OptionalInt.empty(),
-                    Optional.empty());
-
     /// A file's access and modification times.
     public record Times(Instant accessed, Instant modified) {}
 }

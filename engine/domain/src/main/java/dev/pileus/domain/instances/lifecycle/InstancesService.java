@@ -197,11 +197,6 @@ public final class InstancesService {
                 "");
     }
 
-    /// Sets local configuration keys without validation; an empty value removes the key.
-    public void set(StoredInstance instance, Map<String, String> keys) {
-        database.change(reader -> InstanceStatements.set(Instances.latest(reader, instance), keys));
-    }
-
     /// Starts an operation that renames the instance.
     ///
     /// @throws ApiException 400 if the name is invalid, 409 if it is taken

@@ -25,16 +25,10 @@ public final class DiskSources {
     private final BiPredicate<Path, Path> exists;
     private final Function<PoolVolume, Path> mounter;
 
-    /// Creates a resolver for disk sources that mounts custom volumes directly on this member.
+    /// Creates a resolver for disk sources.
     ///
     /// @param exists tests whether a path (second argument) exists in a host directory (first
     ///   argument) that symbolic links must not leave
-    public DiskSources(Database database, InstanceVolumes volumes, BiPredicate<Path, Path> exists) {
-        this(database, volumes, exists, PoolVolume::mount);
-    }
-
-    /// Creates a resolver that can use the volumes of shared pools.
-    ///
     /// @param mounter mounts a custom volume, taking it from another member if necessary
     public DiskSources(
             Database database,
