@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -53,6 +54,9 @@ final class SandboxFolder {
     /// Stores the size and first port, and creates the missing member directories.
     void make(int members, int port) {
         members(members, port).forEach(this::checkLength);
+        members(members, port).stream()
+                .skip(members().size())
+                .forEach(SandboxFolder::requireUnused);
         var values = new Properties();
         values.setProperty(MEMBERS, Integer.toString(members));
         values.setProperty(PORT, Integer.toString(port));
@@ -97,7 +101,8 @@ final class SandboxFolder {
                 }
                 return work.get();
             } finally {
-                if (!Files.exists(file())) {
+                // keeps a file of that name with content, which no sandbox has written
+                if (!Files.exists(file()) && lock().toFile().length() == 0) {
                     Files.deleteIfExists(lock());
                 }
             }
@@ -106,8 +111,8 @@ final class SandboxFolder {
         }
     }
 
-    /// Deletes the member directories, `sandbox.properties` and the lock file. Leaves any other
-    /// files in the sandbox's directory.
+    /// Deletes the member directories and `sandbox.properties`, after which [#exclusively] deletes
+    /// the lock file. Leaves any other files in the sandbox's directory.
     void delete() {
         try {
             for (var member : members()) {
@@ -117,7 +122,6 @@ final class SandboxFolder {
                 DirectoryTree.delete(member.folder());
             }
             Files.deleteIfExists(file());
-            Files.deleteIfExists(lock());
         } catch (IOException e) {
             throw new CommandException("cannot delete " + folder + ": " + e.getMessage(), e);
         }
@@ -126,6 +130,18 @@ final class SandboxFolder {
     private SandboxMember member(int number, int port) {
         var name = "m" + number;
         return new SandboxMember(name, folder.resolve(name), "127.0.0.1:" + port);
+    }
+
+    /// Fails unless a new member's directory is missing or empty, since [#delete] removes it.
+    private static void requireUnused(SandboxMember member) {
+        var names = member.folder().toFile().list();
+        if (names == null
+                ? Files.exists(member.folder(), LinkOption.NOFOLLOW_LINKS)
+                : names.length > 0) {
+            throw new CommandException(
+                    "%s exists and is not part of the sandbox, move it or choose another place with --dir"
+                            .formatted(member.folder()));
+        }
     }
 
     private void checkLength(SandboxMember member) {

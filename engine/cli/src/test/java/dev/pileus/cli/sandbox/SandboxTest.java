@@ -8,6 +8,7 @@ import dev.pileus.cli.base.CommandException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -57,6 +58,33 @@ class SandboxTest {
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("too long for unix sockets");
         assertThat(folder.members()).isEmpty();
+    }
+
+    @Test
+    void refusesToAdoptAFolderThatItWouldLaterDelete() throws IOException {
+        var notes =
+                Files.writeString(
+                        Files.createDirectory(place.resolve("m2")).resolve("notes"), "mine");
+        var folder = new SandboxFolder(place);
+        folder.make(1, 18443);
+        Files.writeString(place.resolve("m1/daemon.log"), "started");
+
+        assertThatThrownBy(() -> folder.make(2, 18443))
+                .hasMessageContaining("m2 exists and is not part of the sandbox");
+        sandbox(folder).down(true);
+
+        assertThat(notes).hasContent("mine");
+        assertThat(place.toFile().list()).containsExactly("m2");
+    }
+
+    @Test
+    void deletesNothingInAFolderWithoutASandbox() throws IOException {
+        Files.createDirectory(place.resolve("m1"));
+        Files.writeString(place.resolve("lock"), "mine");
+
+        sandbox(new SandboxFolder(place)).down(true);
+
+        assertThat(place.toFile().list()).containsExactlyInAnyOrder("m1", "lock");
     }
 
     private static ServerSocket taken() throws IOException {
