@@ -110,7 +110,8 @@ public final class Script implements AutoCloseable {
         return this;
     }
 
-    /// The last response for a path is given again and again.
+    /// The last response for a path is given again and again. In a path, `export-ID` stands for the
+    /// random name of a backup.
     private final class Prompter extends Dispatcher {
         @Override
         public MockResponse dispatch(RecordedRequest request) {
@@ -119,7 +120,11 @@ public final class Script implements AutoCloseable {
             var exact = request.getMethod() + " " + path + (target == null ? "" : "@" + target);
             var body = request.getBody();
             requests.add((exact + " " + (body == null ? "" : body.utf8())).strip());
-            var queue = responses.get(responses.containsKey(exact) ? exact : path);
+            var key = responses.containsKey(exact) ? exact : path;
+            var queue =
+                    responses.getOrDefault(
+                            key,
+                            responses.get(path.replaceAll("export-[0-9a-f-]{36}", "export-ID")));
             if (queue == null) {
                 return new MockResponse.Builder().code(404).build();
             }

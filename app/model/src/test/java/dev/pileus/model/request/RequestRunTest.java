@@ -15,6 +15,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.plan.Guest;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -41,6 +42,8 @@ class RequestRunTest {
 
     private final Script server = Script.start();
     private boolean cancelsDuringCopy;
+    private boolean cancelsDuringStop;
+    private ClusterImage planned = incus().stopped("m1", "web").image();
 
     RequestRunTest() throws Exception {}
 
@@ -138,6 +141,34 @@ class RequestRunTest {
         assertThat(deletions()).isEmpty();
     }
 
+    @Test
+    void aDeletionDoesNotStopAnInstanceThatStartedAfterThePlan() {
+        runningWeb().refuses("DELETE /1.0/instances/web", 400, "Instance is running");
+
+        assertThat(run(new InstanceRequest.Delete(List.of(WEB)))).contains("Instance is running");
+        assertThat(hasSent("PUT")).isFalse();
+    }
+
+    @Test
+    void aDeletionThatIsCancelledDuringTheStopKeepsTheInstance() {
+        planned = incus().running("m1", "web").image();
+        cancelsDuringStop = true;
+        var stopped = operation("stop", StatusCode.SUCCESS, "");
+        runningWeb()
+                .begins("/1.0/instances/web/state", stopped)
+                .answers("/1.0/operations/stop/wait", stopped);
+
+        assertThat(run(new InstanceRequest.Delete(List.of(WEB))))
+                .contains(PlanCase.ENGLISH.text(Phrase.of("instances.delete.leftStopped", "web")));
+        assertThat(deletions()).isEmpty();
+    }
+
+    private Script runningWeb() {
+        return server.answers(
+                "GET /1.0/instances/web",
+                Json.mapper().writeValueAsString(Guest.running("web").instance()));
+    }
+
     static Stream<ChangeRequest> touchingDependentVolumes() {
         return Stream.of(
                 new InstanceRequest.Delete(List.of(WEB)),
@@ -183,6 +214,10 @@ class RequestRunTest {
                 .matches("POST /1.0/profiles.* · https://127.0.0.1:\\d+ · 409");
     }
 
+    private boolean hasSent(String method) {
+        return server.requests().stream().anyMatch(request -> request.startsWith(method));
+    }
+
     private List<String> deletions() {
         return server.requests().stream().filter(request -> request.startsWith("DELETE")).toList();
     }
@@ -194,7 +229,7 @@ class RequestRunTest {
     private PlannedChange.Outcome outcome(ChangeRequest request) {
         var volume = VolumeChange.fresh("default", "data", "", StorageVolume.FILESYSTEM).on("m1");
         var context = PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume)));
-        var plan = request.plan(incus().stopped("m1", "web").image(), context);
+        var plan = request.plan(planned, context);
         try (var client = server.client()) {
             return new PlanRunner(client, () -> ConnectionMark.NONE)
                     .run(plan, Consent.to(plan), new User());
@@ -214,8 +249,7 @@ class RequestRunTest {
 
         @Override
         public boolean isStopped() {
-            return cancelsDuringCopy
-                    && server.requests().stream().anyMatch(request -> request.startsWith("POST"));
+            return (cancelsDuringCopy && hasSent("POST")) || (cancelsDuringStop && hasSent("PUT"));
         }
     }
 }

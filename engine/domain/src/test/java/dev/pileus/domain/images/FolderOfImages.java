@@ -21,10 +21,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Image files without archives: any text is an image, except `broken`.
-final class FolderOfImages implements ImageFiles {
+public final class FolderOfImages implements ImageFiles {
     private final Path folder;
 
-    FolderOfImages(Path folder) {
+    public FolderOfImages(Path folder) {
         this.folder = create(folder);
     }
 

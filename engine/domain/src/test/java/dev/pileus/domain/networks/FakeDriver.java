@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Bridges that exist only in memory, on a host that has the interfaces `lo` and `eth0`.
-final class FakeDriver implements NetworkDriver {
+public final class FakeDriver implements NetworkDriver {
     final Map<String, LocalNetwork> up = new ConcurrentHashMap<>();
     List<StaticLease> assigned = List.of();
     List<ForwardRule> forwarded = List.of();
@@ -21,7 +21,7 @@ final class FakeDriver implements NetworkDriver {
     /// Whether a bridge fails after its interface is created, and forwards fail.
     boolean broken;
 
-    HostInterfaces host() {
+    public HostInterfaces host() {
         return new HostInterfaces() {
             @Override
             public List<HostInterface> list() {

@@ -16,6 +16,7 @@ import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.transfer.OneFileDifferences;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Members that share a database, with the pools `p1` and `p2` on each.
-final class VolumeCluster implements AutoCloseable {
+public final class VolumeCluster implements AutoCloseable {
     /// What somebody else does meanwhile.
     Runnable whileCopying = () -> {};
 
@@ -53,6 +54,7 @@ final class VolumeCluster implements AutoCloseable {
         final VolumeSender sender;
         final VolumeRecovery recovery;
         final VolumeMoves moves;
+        final CustomVolumeRefresh refresh;
         final Clock clock = new Clock();
         private final OperationsService operations;
 
@@ -100,6 +102,17 @@ final class VolumeCluster implements AutoCloseable {
                             events,
                             clock.withZone(ZoneOffset.UTC));
             moves = new VolumeMoves(database);
+            refresh =
+                    new CustomVolumeRefresh(
+                            database,
+                            here,
+                            operations,
+                            events,
+                            work,
+                            places,
+                            copying,
+                            OneFileDifferences.pulls(database, here));
+            refresh.offer();
             recovery = new VolumeRecovery(database, here, places, work, snapshots, clock);
         }
 
@@ -186,7 +199,7 @@ final class VolumeCluster implements AutoCloseable {
     }
 
     /// What a client sends for a volume with nothing in it.
-    static NewVolume empty(String name) {
+    public static NewVolume empty(String name) {
         return wanted(name, "custom", "filesystem", Map.of(), null);
     }
 
