@@ -33,7 +33,7 @@ final class ActivityCell extends ListCell<ActivityLine> {
     private final Label time = new Label();
     private final Label what = new Label();
     private final Label detail = new Label();
-    private final Label quiet = new Label();
+    private final Label quiet = Widgets.label("", "quiet-text");
     private final HBox event = new HBox(12, time, what, detail);
     private Optional<Problem> problem = Optional.empty();
 
@@ -42,7 +42,6 @@ final class ActivityCell extends ListCell<ActivityLine> {
         this.bar = new WorkBar(activity, messages);
         getStyleClass().setAll("activity-cell");
         event.getStyleClass().add("event-line");
-        quiet.getStyleClass().add("quiet-text");
         detail.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(detail, Priority.ALWAYS);
         time.setMinWidth(Label.USE_PREF_SIZE);

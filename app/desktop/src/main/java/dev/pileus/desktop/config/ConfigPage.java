@@ -54,8 +54,8 @@ final class ConfigPage {
         var page =
                 page(
                         "config-",
-                        row(volatileKeys, Widgets.gap(), button),
-                        row(Widgets.gap(), reload, apply));
+                        Widgets.row(8, volatileKeys, Widgets.gap(), button),
+                        Widgets.row(8, Widgets.gap(), reload, apply));
         page.getStyleClass().addAll("inspector-page", "config");
         return page;
     }
@@ -67,8 +67,8 @@ final class ConfigPage {
         var page =
                 page(
                         "config-large-",
-                        row(title),
-                        row(volatileKeys, Widgets.gap(), button, reload, apply));
+                        Widgets.row(8, title),
+                        Widgets.row(8, volatileKeys, Widgets.gap(), button, reload, apply));
         page.getStyleClass().add("dialog-card");
         page.setMaxWidth(WIDEST);
         return page;
@@ -159,9 +159,5 @@ final class ConfigPage {
             versions.setDividerPositions(0.5);
             FxThread.later(() -> theirs.showParagraphAtTop(0));
         }
-    }
-
-    private static HBox row(Region... parts) {
-        return Widgets.row(8, parts);
     }
 }

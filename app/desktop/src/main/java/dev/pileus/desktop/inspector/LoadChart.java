@@ -1,6 +1,7 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.MemberImage.LoadSample;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -32,9 +33,9 @@ final class LoadChart {
     private final Messages messages;
     private final Path line = new Path();
     private final Line full = new Line();
-    private final Label peak = new Label();
-    private final Label fullLabel = new Label();
-    private final Label overload = new Label();
+    private final Label peak = Widgets.label("", "load-scale");
+    private final Label fullLabel = Widgets.label("", "load-scale");
+    private final Label overload = Widgets.label("", "load-overload");
     private List<LoadSample> samples = List.of();
     private Instant now = Instant.EPOCH;
 
@@ -44,10 +45,7 @@ final class LoadChart {
         this.messages = messages;
         line.getStyleClass().add("load-line");
         full.getStyleClass().add("load-full");
-        peak.getStyleClass().add("load-scale");
-        fullLabel.getStyleClass().add("load-scale");
         fullLabel.setText(messages.quantities().share(1));
-        overload.getStyleClass().add("load-overload");
         overload.layoutXProperty()
                 .bind(pane.widthProperty().subtract(overload.widthProperty()).subtract(INSET));
         overload.setLayoutY(2);

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -23,7 +22,7 @@ final class FileQuestion {
     private final Messages messages;
     private final Supplier<Optional<Phrase>> production;
     private final BooleanSupplier refused;
-    private final HBox node = new HBox(8);
+    private final HBox node = Widgets.row(8);
 
     /// The read-only and production checks that run before any file in the instance is changed.
     ///
@@ -36,7 +35,6 @@ final class FileQuestion {
         this.production = guards.production();
         this.messages = messages;
         node.setId("files-question");
-        node.setAlignment(Pos.CENTER_LEFT);
         ask();
     }
 

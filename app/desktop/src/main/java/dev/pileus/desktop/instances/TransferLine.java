@@ -30,7 +30,7 @@ final class TransferLine {
     private final Lifetime shown;
     private final Lifetime connection;
     private final Consumer<? super Throwable> report;
-    private final Label said = new Label();
+    private final Label said = Widgets.wrapped("");
     private final Button stop;
     private final HBox node;
 
@@ -55,7 +55,6 @@ final class TransferLine {
         this.connection = connection;
         this.report = report;
         said.setId("files-said");
-        said.setWrapText(true);
         said.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(said, Priority.ALWAYS);
         stop = new Button(messages.text("activity.cancel"));

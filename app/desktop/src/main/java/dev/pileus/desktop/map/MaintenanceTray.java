@@ -31,9 +31,9 @@ final class MaintenanceTray extends HBox {
 
     private final Messages messages;
     private final Supplier<TrayCard> newCard;
-    private final Label sentence = new Label();
-    private final Label quorum = new Label();
-    private final HBox row = new HBox(10);
+    private final Label sentence = Widgets.wrapped("", "tray-sentence");
+    private final Label quorum = Widgets.wrapped("", "tray-quorum");
+    private final HBox row = Widgets.row(10);
     private final VBox words;
     private final ScrollPane scroll;
     private final Map<String, TrayCard> cards = new LinkedHashMap<>();
@@ -48,14 +48,9 @@ final class MaintenanceTray extends HBox {
         this.messages = messages;
         this.newCard = newCard;
         var title = Widgets.label(messages.text("map.maintenance"), "tray-title");
-        sentence.getStyleClass().add("tray-sentence");
-        sentence.setWrapText(true);
-        quorum.getStyleClass().add("tray-quorum");
-        quorum.setWrapText(true);
         words = new VBox(2, title, sentence, quorum);
         words.setAlignment(Pos.CENTER_LEFT);
         title.setMinWidth(Region.USE_PREF_SIZE);
-        row.setAlignment(Pos.CENTER_LEFT);
         row.setFillHeight(false);
         scroll = new ScrollPane(row);
         scroll.getStyleClass().add("tray-scroll");

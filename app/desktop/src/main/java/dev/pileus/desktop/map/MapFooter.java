@@ -19,7 +19,7 @@ import javafx.scene.shape.Line;
 final class MapFooter extends HBox {
     private static final double HEIGHT = 28;
 
-    private final HBox legend = new HBox(12);
+    private final HBox legend = Widgets.row(12);
     private final Label remark = new Label();
     private final Tooltip wholeRemark = new Tooltip();
     private final Label broken;
@@ -33,7 +33,6 @@ final class MapFooter extends HBox {
         setMinHeight(USE_PREF_SIZE);
         broken = entry(messages.text("map.legend.silent"), EdgeLine.BROKEN);
         legend.setId("map-legend");
-        legend.setAlignment(Pos.CENTER_LEFT);
         legend.getChildren()
                 .addAll(
                         entry(messages.text("map.legend.voter")),

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -15,7 +16,7 @@ final class PastLabels {
     private final Messages messages;
     private final Pane root;
     private final Label date = new Label();
-    private final Label absence = new Label();
+    private final Label absence = Widgets.wrapped("", "empty-detail");
 
     PastLabels(Messages messages, Pane root, Pane toolbar) {
         this.messages = messages;
@@ -24,8 +25,6 @@ final class PastLabels {
         date.setMinWidth(Region.USE_PREF_SIZE);
         date.managedProperty().bind(date.visibleProperty());
         absence.setId("map-absence");
-        absence.getStyleClass().add("empty-detail");
-        absence.setWrapText(true);
         absence.setMouseTransparent(true);
         toolbar.getChildren().add(date);
         root.getChildren().add(absence);

@@ -14,15 +14,11 @@ import org.jspecify.annotations.Nullable;
 final class RemovalBin extends VBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
 
-    private final Label sentence = new Label();
-    private final Label quorum = new Label();
+    private final Label sentence = Widgets.wrapped("", "bin-sentence");
+    private final Label quorum = Widgets.wrapped("", "bin-sentence", "toned");
 
     RemovalBin(Messages messages) {
         var title = Widgets.label(messages.text("map.bin"), "bin-title");
-        sentence.getStyleClass().add("bin-sentence");
-        sentence.setWrapText(true);
-        quorum.getStyleClass().addAll("bin-sentence", "toned");
-        quorum.setWrapText(true);
         getStyleClass().add("removal-bin");
         setId("removal-bin");
         getChildren().addAll(title, sentence, quorum);

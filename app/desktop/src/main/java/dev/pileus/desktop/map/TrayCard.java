@@ -26,9 +26,9 @@ final class TrayCard extends VBox {
 
     private final CardTexts texts;
     private final StatusDot dot = new StatusDot();
-    private final Label name = new Label();
-    private final Label home = new Label();
-    private final Label state = new Label();
+    private final Label name = Widgets.label("", "member-name");
+    private final Label home = Widgets.label("", "chip");
+    private final Label state = Widgets.label("", "tray-state");
     private final HBox badges = new HBox(4);
     private final InstanceDots dots;
     private final HBox dotsRow = new HBox();
@@ -42,9 +42,6 @@ final class TrayCard extends VBox {
         setAccessibleRole(AccessibleRole.BUTTON);
         setMinWidth(WIDTH);
         setMaxWidth(WIDTH);
-        name.getStyleClass().add("member-name");
-        home.getStyleClass().add("chip");
-        state.getStyleClass().add("tray-state");
         progress.setMaxWidth(Double.MAX_VALUE);
         var space = Widgets.gap();
         var heading = Widgets.row(8, dot, name, badges, space, home);

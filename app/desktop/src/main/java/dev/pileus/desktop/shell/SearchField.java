@@ -31,7 +31,7 @@ final class SearchField {
     private final Search search;
     private final Messages messages;
     private final ListView<SearchHit> hits = new ListView<>();
-    private final Label nothing = new Label();
+    private final Label nothing = Widgets.label("", "quiet-text");
 
     /// Attaches the drop-down list of search hits to a text field.
     ///
@@ -41,7 +41,6 @@ final class SearchField {
         this.field = field;
         this.search = search;
         this.messages = messages;
-        nothing.getStyleClass().add("quiet-text");
         hits.setId("search-hits");
         hits.getStyleClass().add("search-hits");
         hits.setFixedCellSize(ROW);

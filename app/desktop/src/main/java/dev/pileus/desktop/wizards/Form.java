@@ -38,7 +38,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a wizard page from titled sections, top to bottom. Fields are bound to properties that
@@ -244,29 +243,11 @@ public final class Form {
     public Form select(String id, StringProperty chosen, List<String> offered, Phrase none) {
         var box = new ComboBox<String>();
         box.setId(id);
-        box.setConverter(new NoneTitle(messages.text(none)));
+        Widgets.setTitles(box, value -> value.isEmpty() ? messages.text(none) : value);
         box.getItems().setAll(offered);
         box.valueProperty().bindBidirectional(chosen);
         lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
         return labelled(box);
-    }
-
-    private static final class NoneTitle extends StringConverter<String> {
-        private final String none;
-
-        NoneTitle(String none) {
-            this.none = none;
-        }
-
-        @Override
-        public String toString(@Nullable String value) {
-            return value == null || value.isEmpty() ? none : value;
-        }
-
-        @Override
-        public String fromString(String text) {
-            return text;
-        }
     }
 
     /// Adds a monospaced text area in which Tab moves the focus.
