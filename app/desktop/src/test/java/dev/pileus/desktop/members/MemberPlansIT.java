@@ -137,7 +137,7 @@ class MemberPlansIT {
     void aRemovalFromCeph(Language language) {
         var check =
                 new RemovalCheck(
-                        List.of(), List.of(CephRemoval.Step.values()), List.of("node4"), 2, false);
+                        List.of(), List.of(CephRemoval.Step.values()), List.of("node4"), 2);
         var ceph =
                 new CephRemovalPlan.Checked(
                         "node5",

@@ -131,8 +131,7 @@ public final class CephRemoval {
                     List.of(Notice.error("removal.unasked", name()), e.notice()),
                     List.of(),
                     List.of(),
-                    0,
-                    false);
+                    0);
         }
     }
 
@@ -151,18 +150,15 @@ public final class CephRemoval {
         if (status.hasDaemons(name())) {
             notices.addAll(ceph.checkRemoval(name()));
         }
-        var lostMonitor = Optional.<Notice>empty();
         if (hasMonitor(status, leaving)) {
-            lostMonitor = checkMonitorCount(status);
-            lostMonitor.ifPresent(notices::add);
+            checkMonitorCount(status).ifPresent(notices::add);
             steps.add(Step.HAND_OVER);
         }
         if (osds > 0) {
             steps.add(Step.DRAIN);
         }
         steps.addAll(List.of(Step.PURGE, Step.CLEAN_UP));
-        return new RemovalCheck(
-                notices, steps, names(successors(status)), osds, lostMonitor.isPresent());
+        return new RemovalCheck(notices, steps, names(successors(status)), osds);
     }
 
     /// Returns a notice if the leaving member's monitor is not replaced: an error if a member that
@@ -175,9 +171,11 @@ public final class CephRemoval {
         }
         return Optional.of(
                 spares.isEmpty()
-                        ? Notice.warning("removal.monitors.fewer", name(), holders)
+                        ? Notice.warning(RemovalCheck.FEWER_MONITORS, name(), holders)
                         : Notice.error(
-                                "removal.monitors.spare", name(), spares.getFirst().serverName()));
+                                RemovalCheck.SPARE_NOT_ONLINE,
+                                name(),
+                                spares.getFirst().serverName()));
     }
 
     /// Checks that the member can be removed, then runs all steps. Does nothing for a member whose

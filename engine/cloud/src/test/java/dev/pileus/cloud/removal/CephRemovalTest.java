@@ -71,9 +71,7 @@ class CephRemovalTest {
     @Test
     void handsOverDrainsPurgesAndCleansUp() {
         assertThat(removal("m1").check())
-                .isEqualTo(
-                        new RemovalCheck(
-                                List.of(), List.of(Step.values()), List.of("m4"), 1, false));
+                .isEqualTo(new RemovalCheck(List.of(), List.of(Step.values()), List.of("m4"), 1));
         assertThat(ceph.changes).isEmpty();
 
         removal("m1").run(progress);
@@ -140,6 +138,7 @@ class CephRemovalTest {
 
         assertThat(removal("m1").check().notices())
                 .containsExactly(Notice.warning("removal.monitors.fewer", "m1", 2));
+        assertThat(removal("m1").check().losesMonitor()).isTrue();
     }
 
     @Test
