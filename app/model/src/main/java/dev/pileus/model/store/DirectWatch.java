@@ -17,16 +17,20 @@ final class DirectWatch {
     private static final int PER_ROUND = 12;
 
     private final ClusterSource source;
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final MemberObservations book;
     private final Duration timeout;
 
     /// The index in the member list at which the next round of probes starts.
     private int next;
 
-    DirectWatch(ClusterSource source, Board board, MemberObservations book, Duration timeout) {
+    DirectWatch(
+            ClusterSource source,
+            ClusterImageHolder holder,
+            MemberObservations book,
+            Duration timeout) {
         this.source = source;
-        this.board = board;
+        this.holder = holder;
         this.book = book;
         this.timeout = timeout;
     }
@@ -36,8 +40,8 @@ final class DirectWatch {
     /// Called by one thread only.
     void ask() {
         var members = book.members();
-        if (book.isOutdated(board.time().instant())) {
-            if (isLeaderless(board.image().link())) {
+        if (book.isOutdated(holder.time().instant())) {
+            if (isLeaderless(holder.image().link())) {
                 forEach(round(members, ClusterMember::isVoter), this::connect);
             }
         } else {
@@ -82,7 +86,7 @@ final class DirectWatch {
     private void connect(ClusterMember member) {
         source.accepts(member, timeout)
                 .ifPresent(accepted ->
-                        book.connected(member.serverName(), accepted, board.time().instant()));
+                        book.connected(member.serverName(), accepted, holder.time().instant()));
     }
 
     private void compare(ClusterMember member, String leader) {

@@ -26,13 +26,13 @@ public final class FreshImage {
     private static final Duration DIRECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final ClusterSource source;
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final Duration timeout;
     private final MemberObservations members = new MemberObservations();
 
-    private FreshImage(ClusterSource source, Board board, Duration timeout) {
+    private FreshImage(ClusterSource source, ClusterImageHolder holder, Duration timeout) {
         this.source = source;
-        this.board = board;
+        this.holder = holder;
         this.timeout = timeout;
     }
 
@@ -66,19 +66,19 @@ public final class FreshImage {
             Duration timeout,
             InstantSource time)
             throws InterruptedException {
-        try (var board = new Board(time)) {
+        try (var holder = new ClusterImageHolder(time)) {
             List<ClusterMember> listed;
             try {
                 listed = first.members();
             } catch (TroubleException failure) {
-                board.change(draft -> {
+                holder.change(draft -> {
                     draft.link(new Link.Interrupted(failure.trouble(), time.instant()));
                     draft.unread(Part.MEMBERS, failure.trouble().words());
                 });
-                return uninterrupted(board.image());
+                return uninterrupted(holder.image());
             }
-            new FreshImage(answering.get(), board, timeout).read(listed, parts);
-            return uninterrupted(board.image());
+            new FreshImage(answering.get(), holder, timeout).read(listed, parts);
+            return uninterrupted(holder.image());
         }
     }
 
@@ -92,16 +92,16 @@ public final class FreshImage {
     }
 
     private void read(List<ClusterMember> listed, Set<Part> parts) throws InterruptedException {
-        var listedAt = board.time().instant();
+        var listedAt = holder.time().instant();
         members.seen(listed, listedAt);
-        board.change(draft -> draft.link(new Link.Connected(source.endpoint(), false)));
+        holder.change(draft -> draft.link(new Link.Connected(source.endpoint(), false)));
         // Reads the server information and the pools first, since they decide how a member's load
         // is read.
         read(Part.SERVER);
         read(Part.POOLS);
         var first = EnumSet.of(Part.SERVER, Part.POOLS, Part.MEMBERS);
         var rest = parts.stream().filter(part -> !first.contains(part)).sorted().toList();
-        var load = new LoadWatch(source, board, members, timeout, () -> {});
+        var load = new LoadWatch(source, holder, members, timeout, () -> {});
         var probed =
                 listed.stream().filter(one -> one.condition() != MemberStatus.OFFLINE).toList();
         List<Job> jobs =
@@ -114,21 +114,21 @@ public final class FreshImage {
                         () -> ParallelReads.forEach(rest, PARTS_AT_ONCE, this::read),
                         () -> compareLeaders(listed));
         ParallelReads.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
-        var threshold = Readers.offlineThreshold(board.image().server());
-        board.change(draft -> {
+        var threshold = Readers.offlineThreshold(holder.image().server());
+        holder.change(draft -> {
             draft.members(members.images(listedAt, threshold));
             draft.read(Part.MEMBERS);
         });
         ParallelReads.forEach(
-                ObserverRun.all(source, board, timeout), PARTS_AT_ONCE, ObserverRun::run);
+                ObserverRun.all(source, holder, timeout), PARTS_AT_ONCE, ObserverRun::run);
     }
 
     /// Reads a member's load, and retries once if the request fails quickly, as it can shortly
     /// after the member's restart.
     private void probe(LoadWatch load, String member) {
-        var soon = board.time().instant().plus(timeout.dividedBy(2));
+        var soon = holder.time().instant().plus(timeout.dividedBy(2));
         load.read(member, true);
-        if (members.isFailing(member) && board.time().instant().isBefore(soon)) {
+        if (members.isFailing(member) && holder.time().instant().isBefore(soon)) {
             load.read(member, true);
         }
     }
@@ -137,7 +137,7 @@ public final class FreshImage {
     /// disagree during an election.
     private void compareLeaders(List<ClusterMember> listed) {
         if (listed.size() > 1) {
-            var watch = new DirectWatch(source, board, members, DIRECT_TIMEOUT);
+            var watch = new DirectWatch(source, holder, members, DIRECT_TIMEOUT);
             watch.ask();
             if (listed.stream().anyMatch(one -> members.namesDifferentLeader(one.serverName()))) {
                 watch.ask();
@@ -148,12 +148,12 @@ public final class FreshImage {
     private void read(Part part) {
         try {
             var change = PartReads.fetch(source, part);
-            board.change(draft -> {
+            holder.change(draft -> {
                 change.accept(draft);
                 draft.read(part);
             });
         } catch (TroubleException failure) {
-            board.change(draft -> draft.unread(part, failure.trouble().words()));
+            holder.change(draft -> draft.unread(part, failure.trouble().words()));
         }
     }
 

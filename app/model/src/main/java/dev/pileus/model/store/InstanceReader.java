@@ -24,16 +24,16 @@ final class InstanceReader {
     private static final Duration PER_INSTANCE = Duration.ofMillis(3);
 
     private final ClusterSource source;
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final Duration listAge;
     private Set<InstanceKey> named = new LinkedHashSet<>();
     private boolean all = true;
     private Instant listed = Instant.MIN;
     private Instant lastRead = Instant.MIN;
 
-    InstanceReader(ClusterSource source, Board board, Duration listAge) {
+    InstanceReader(ClusterSource source, ClusterImageHolder holder, Duration listAge) {
         this.source = source;
-        this.board = board;
+        this.holder = holder;
         this.listAge = listAge;
     }
 
@@ -44,7 +44,7 @@ final class InstanceReader {
     }
 
     private Duration listInterval() {
-        var bySize = PER_INSTANCE.multipliedBy(board.image().instances().size());
+        var bySize = PER_INSTANCE.multipliedBy(holder.image().instances().size());
         return bySize.compareTo(listAge) > 0 ? bySize : listAge;
     }
 
@@ -59,7 +59,7 @@ final class InstanceReader {
     /// Reads the instances that events have named since the last read, or all instances, and
     /// returns the change to apply to the cached state.
     Consumer<ClusterImageDraft> read() {
-        var now = board.time().instant();
+        var now = holder.time().instant();
         var names = take(now);
         if (names.isEmpty()) {
             return list();
@@ -88,7 +88,7 @@ final class InstanceReader {
 
     private Consumer<ClusterImageDraft> list() {
         try {
-            var known = board.image();
+            var known = holder.image();
             var instances =
                     source.instances(read ->
                             known.instance(InstanceKey.of(read)).filter(read::equals).orElse(read));

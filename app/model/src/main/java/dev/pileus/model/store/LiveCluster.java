@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 public final class LiveCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveCluster.class);
 
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final OperationBook operations;
     private final InstanceReader instances;
     private final LinkWatch link;
@@ -40,11 +40,11 @@ public final class LiveCluster implements AutoCloseable {
     private final Function<InstanceKey, Optional<InstanceState>> stateReader;
 
     private LiveCluster(ClusterSource source, Intervals intervals, InstantSource time) {
-        board = new Board(time);
+        holder = new ClusterImageHolder(time);
         operations = new OperationBook(intervals.finished());
-        instances = new InstanceReader(source, board, intervals.instances());
-        link = new LinkWatch(source, board, intervals.members().multipliedBy(2));
-        readers = new Readers(source, board, intervals, link, operations, instances);
+        instances = new InstanceReader(source, holder, intervals.instances());
+        link = new LinkWatch(source, holder, intervals.members().multipliedBy(2));
+        readers = new Readers(source, holder, intervals, link, operations, instances);
         stateReader = key -> source.instanceState(key, intervals.loadTimeout());
         readers.start();
         events = source.listen(new EventListener());
@@ -57,13 +57,13 @@ public final class LiveCluster implements AutoCloseable {
 
     /// Returns the newest snapshot of the cluster's state.
     public ClusterImage image() {
-        return board.image();
+        return holder.image();
     }
 
     /// Delivers the current cluster snapshot, then every change, in order and on one thread.
     /// Subscribers should return quickly, since a slow one delays the others.
     public Subscription subscribe(Consumer<ClusterUpdate> subscriber) {
-        return board.subscribe(subscriber);
+        return holder.subscribe(subscriber);
     }
 
     /// Delivers every event received after this call. Events missed while the stream was
@@ -77,14 +77,14 @@ public final class LiveCluster implements AutoCloseable {
     ///
     /// @param subscriber gets all states that are known, after each poll
     public InstanceStateWatch watchStates(Consumer<Map<InstanceKey, InstanceState>> subscriber) {
-        var watch = new InstanceStateWatch(stateReader, board.time(), subscriber);
+        var watch = new InstanceStateWatch(stateReader, holder.time(), subscriber);
         watch.start();
         return watch;
     }
 
     /// Returns the sink for the console's own observations. Not API.
     public ObservationSink observations() {
-        return value -> board.change(draft -> draft.observe(value));
+        return value -> holder.change(draft -> draft.observe(value));
     }
 
     /// Reads everything again soon, e.g. after a change by this console.
@@ -124,7 +124,7 @@ public final class LiveCluster implements AutoCloseable {
     /// Stops notifying subscribers and aborts the requests in progress.
     @Override
     public void close() {
-        board.close();
+        holder.close();
         events.close();
         readers.close();
     }
@@ -159,9 +159,9 @@ public final class LiveCluster implements AutoCloseable {
         public void event(Event event) {
             event.operation()
                     .ifPresent(operation -> {
-                        var now = board.time().instant();
+                        var now = holder.time().instant();
                         operations.heard(operation, now);
-                        board.change(draft -> draft.operations(operations.operations(now)));
+                        holder.change(draft -> draft.operations(operations.operations(now)));
                     });
             EventRouter.outdated(event).forEach(readers::ask);
             var named = InstanceEvents.outdated(event);
@@ -227,7 +227,7 @@ public final class LiveCluster implements AutoCloseable {
     /// leader election, do not count as an interruption. Thread-safe.
     static final class LinkWatch {
         private final ClusterSource source;
-        private final Board board;
+        private final ClusterImageHolder holder;
         private final Duration patience;
         private volatile boolean live;
         private volatile Instant lastRead = Instant.EPOCH;
@@ -235,9 +235,9 @@ public final class LiveCluster implements AutoCloseable {
         /// Creates a watch that writes the connection state into the cached cluster state.
         ///
         /// @param patience how long after the last successful read a failure is tolerated
-        LinkWatch(ClusterSource source, Board board, Duration patience) {
+        LinkWatch(ClusterSource source, ClusterImageHolder holder, Duration patience) {
             this.source = source;
-            this.board = board;
+            this.holder = holder;
             this.patience = patience;
         }
 
@@ -247,7 +247,7 @@ public final class LiveCluster implements AutoCloseable {
         boolean live(boolean now) {
             boolean before = live;
             live = now;
-            board.change(draft -> {
+            holder.change(draft -> {
                 if (draft.link() instanceof Link.Connected) {
                     connected(draft);
                 }
@@ -256,7 +256,7 @@ public final class LiveCluster implements AutoCloseable {
         }
 
         void readable(ClusterImageDraft draft) {
-            lastRead = board.time().instant();
+            lastRead = holder.time().instant();
             connected(draft);
         }
 
@@ -265,7 +265,7 @@ public final class LiveCluster implements AutoCloseable {
         /// @return false if the failure is still tolerated, so that the members should be read
         ///   again soon
         boolean unreadable(ClusterImageDraft draft, Trouble trouble) {
-            var patient = board.time().instant().isBefore(lastRead.plus(patience));
+            var patient = holder.time().instant().isBefore(lastRead.plus(patience));
             if (patient && draft.link() instanceof Link.Connected) {
                 return false;
             }
@@ -280,7 +280,7 @@ public final class LiveCluster implements AutoCloseable {
         private Instant since(ClusterImageDraft draft) {
             return draft.link() instanceof Link.Interrupted earlier
                     ? earlier.since()
-                    : board.time().instant();
+                    : holder.time().instant();
         }
     }
 }

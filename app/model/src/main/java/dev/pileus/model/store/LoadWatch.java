@@ -53,7 +53,7 @@ final class LoadWatch {
                     new Resources.Load(0, 0, 0, 0));
 
     private final ClusterSource source;
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final MemberObservations book;
     private final Duration timeout;
     private final Runnable news;
@@ -70,23 +70,23 @@ final class LoadWatch {
     /// @param news called after each member's read, whether or not it succeeded
     LoadWatch(
             ClusterSource source,
-            Board board,
+            ClusterImageHolder holder,
             MemberObservations book,
             Duration timeout,
             Runnable news) {
         this.source = source;
-        this.board = board;
+        this.holder = holder;
         this.book = book;
         this.timeout = timeout;
         this.news = news;
-        restarts = new RestartWatch(seen -> board.change(draft -> draft.observe(seen)));
+        restarts = new RestartWatch(seen -> holder.change(draft -> draft.observe(seen)));
     }
 
     /// Starts a read for every member that is due and not offline; returns at once. Called by one
     /// thread only.
     void ask() {
         restarts.listed(book.members());
-        var now = board.time().instant();
+        var now = holder.time().instant();
         var members =
                 book.members().stream()
                         .filter(member -> member.condition() != MemberStatus.OFFLINE)
@@ -151,7 +151,7 @@ final class LoadWatch {
         try {
             var load = load(name);
             load.uptime().ifPresent(uptime -> restarts.uptime(name, uptime));
-            book.loaded(name, load, board.time().instant());
+            book.loaded(name, load, holder.time().instant());
         } catch (TroubleException unread) {
             book.unread(name);
             ping(name);
@@ -163,10 +163,10 @@ final class LoadWatch {
     ///
     /// @return false if the request has failed because of the member
     private boolean ping(String name) {
-        var began = board.time().instant();
+        var began = holder.time().instant();
         try {
             restarts.process(name, source.processId(name, timeout));
-            book.answered(name, board.time().instant());
+            book.answered(name, holder.time().instant());
             return true;
         } catch (TroubleException failure) {
             if (!blamesMember(failure.trouble())) {
@@ -201,7 +201,7 @@ final class LoadWatch {
         try {
             state = state(name);
         } catch (TroubleException slow) {
-            var image = board.image();
+            var image = holder.image();
             if (image.definitions().pools().stream().noneMatch(image.capabilities()::isShared)) {
                 throw slow;
             }
@@ -222,7 +222,7 @@ final class LoadWatch {
     /// 5.0.
     private Map<String, Usage> pools(String member, Predicate<StoragePool> wanted) {
         var usages = new HashMap<String, Usage>();
-        for (var pool : board.image().definitions().pools()) {
+        for (var pool : holder.image().definitions().pools()) {
             if (pool.status().equals("Created") && wanted.test(pool)) {
                 source.poolUsage(member, pool.name(), timeout)
                         .ifPresent(usage -> usages.put(pool.name(), usage));
@@ -242,7 +242,7 @@ final class LoadWatch {
     }
 
     private Optional<MemberState> state(String name) {
-        if (!board.image().tellsLoad()) {
+        if (!holder.image().tellsLoad()) {
             return Optional.empty();
         }
         try {
@@ -256,7 +256,7 @@ final class LoadWatch {
     }
 
     private Resources resources(String name, boolean anew) {
-        var now = board.time().instant();
+        var now = holder.time().instant();
         var known = hardware.get(name);
         if (!anew && known != null && now.isBefore(known.readAt.plus(HARDWARE_AGE))) {
             return known.resources;

@@ -31,7 +31,7 @@ final class Readers implements AutoCloseable {
     private static final Duration LEAST_HEAD_START = Duration.ofSeconds(1);
 
     private final ClusterSource source;
-    private final Board board;
+    private final ClusterImageHolder holder;
     private final Intervals intervals;
     private final LinkWatch link;
     private final MemberObservations members = new MemberObservations();
@@ -47,13 +47,13 @@ final class Readers implements AutoCloseable {
 
     Readers(
             ClusterSource source,
-            Board board,
+            ClusterImageHolder holder,
             Intervals intervals,
             LinkWatch link,
             OperationBook operations,
             InstanceReader instances) {
         this.source = source;
-        this.board = board;
+        this.holder = holder;
         this.intervals = intervals;
         this.link = link;
         this.operations = operations;
@@ -63,10 +63,10 @@ final class Readers implements AutoCloseable {
                         "load-news",
                         NEVER,
                         intervals.gap(),
-                        () -> board.change(this::publishMembers));
-        var watch = new LoadWatch(source, board, members, intervals.loadTimeout(), loadNews::ask);
+                        () -> holder.change(this::publishMembers));
+        var watch = new LoadWatch(source, holder, members, intervals.loadTimeout(), loadNews::ask);
         load = new Repeater("load", intervals.load(), intervals.gap(), watch::ask);
-        var asker = new DirectWatch(source, board, members, intervals.loadTimeout());
+        var asker = new DirectWatch(source, holder, members, intervals.loadTimeout());
         // Republishes the members after each round of direct probes. Reachability depends on the
         // age of the last answer, so it must be recomputed even while all requests hang.
         direct =
@@ -79,14 +79,14 @@ final class Readers implements AutoCloseable {
                             loadNews.ask();
                         });
         addParts();
-        for (var run : ObserverRun.all(source, board, intervals.loadTimeout())) {
+        for (var run : ObserverRun.all(source, holder, intervals.loadTimeout())) {
             observers.put(run.observer(), new Repeater("observer", NEVER, intervals.gap(), run));
         }
     }
 
     private void publishMembers(ClusterImageDraft draft) {
-        var threshold = offlineThreshold(board.image().server());
-        var images = members.images(board.time().instant(), threshold);
+        var threshold = offlineThreshold(holder.image().server());
+        var images = members.images(holder.time().instant(), threshold);
         if (images.stream().anyMatch(this::answersAgain)) {
             // A daemon raises and resolves its warnings when it starts, and no event reports that.
             ask(Part.WARNINGS);
@@ -96,7 +96,7 @@ final class Readers implements AutoCloseable {
 
     private boolean answersAgain(MemberImage member) {
         return member.answers()
-                && board.image()
+                && holder.image()
                         .member(member.name())
                         .filter(before -> before.reachability().hasFailed())
                         .isPresent();
@@ -127,7 +127,7 @@ final class Readers implements AutoCloseable {
             Supplier<Duration> interval,
             Supplier<Consumer<ClusterImageDraft>> read,
             BiConsumer<ClusterImageDraft, Trouble> failed) {
-        var reader = new PartReader(board, part, read, failed, () -> attempted(part));
+        var reader = new PartReader(holder, part, read, failed, () -> attempted(part));
         unread.add(part);
         parts.put(part, new Repeater(part.name(), interval, intervals.gap(), reader));
     }
@@ -152,14 +152,14 @@ final class Readers implements AutoCloseable {
         // A change in the member list triggers a reread of the instances, except at the first list:
         // the initial read of the instances is scheduled anyway.
         var first = unread.contains(Part.MEMBERS);
-        var turned = members.seen(source.members(), board.time().instant());
+        var turned = members.seen(source.members(), holder.time().instant());
         if (turned && !first) {
             // Reads the instances again, since an instance's status follows that of its member.
             askAllInstances();
             load.ask();
             observers.values().forEach(Repeater::ask);
         }
-        if (board.image().link() instanceof Link.Interrupted) {
+        if (holder.image().link() instanceof Link.Interrupted) {
             askAll();
         }
         return draft -> {
@@ -178,10 +178,10 @@ final class Readers implements AutoCloseable {
     }
 
     private Consumer<ClusterImageDraft> readOperations() {
-        var asked = board.time().instant();
+        var asked = holder.time().instant();
         var listed = source.operations();
-        operations.listed(listed, asked, board.time().instant());
-        return draft -> draft.operations(operations.operations(board.time().instant()));
+        operations.listed(listed, asked, holder.time().instant());
+        return draft -> draft.operations(operations.operations(holder.time().instant()));
     }
 
     /// Starts polling the member list at once, and the other collections later. They wait for
@@ -251,7 +251,7 @@ final class Readers implements AutoCloseable {
     /// Reads one part of the cluster image and stores it. On failure it records the reason and
     /// keeps the last known values.
     private static final class PartReader implements Runnable {
-        private final Board board;
+        private final ClusterImageHolder holder;
         private final Part part;
         private final Supplier<Consumer<ClusterImageDraft>> read;
         private final BiConsumer<ClusterImageDraft, Trouble> failed;
@@ -263,12 +263,12 @@ final class Readers implements AutoCloseable {
         /// @param failed applies further changes after a failed read
         /// @param done called after every attempt
         PartReader(
-                Board board,
+                ClusterImageHolder holder,
                 Part part,
                 Supplier<Consumer<ClusterImageDraft>> read,
                 BiConsumer<ClusterImageDraft, Trouble> failed,
                 Runnable done) {
-            this.board = board;
+            this.holder = holder;
             this.part = part;
             this.read = read;
             this.failed = failed;
@@ -279,7 +279,7 @@ final class Readers implements AutoCloseable {
         public void run() {
             try {
                 var change = read.get();
-                board.change(draft -> {
+                holder.change(draft -> {
                     change.accept(draft);
                     draft.read(part);
                 });
@@ -288,7 +288,7 @@ final class Readers implements AutoCloseable {
                     return; // closed
                 }
                 var trouble = failure.trouble();
-                board.change(draft -> {
+                holder.change(draft -> {
                     draft.unread(part, trouble.words());
                     failed.accept(draft, trouble);
                 });

@@ -5,13 +5,13 @@ import java.util.function.Consumer;
 
 /// Holds the newest [ClusterImage], the console's snapshot of the cluster's state. Serialises
 /// changes from all threads and publishes them in that order.
-final class Board implements AutoCloseable {
+final class ClusterImageHolder implements AutoCloseable {
     private final InstantSource time;
     private final Publisher publisher = new Publisher(ClusterImage.nothing());
     private volatile ClusterImage image = ClusterImage.nothing();
     private boolean closed;
 
-    Board(InstantSource time) {
+    ClusterImageHolder(InstantSource time) {
         this.time = time;
     }
 
