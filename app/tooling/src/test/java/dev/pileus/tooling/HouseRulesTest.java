@@ -372,7 +372,7 @@ class HouseRulesTest {
     static final ArchRule oneRunnerOfPrograms =
             noClasses()
                     .that(ABOVE_BASE)
-                    .and(not(named("HostPipe|SeparateJvm|LockedMount|EditCommand|MemberProcess")))
+                    .and(not(named("HostPipe|LockedMount|EditCommand|MemberProcess")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")

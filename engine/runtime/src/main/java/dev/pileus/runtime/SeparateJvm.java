@@ -1,19 +1,17 @@
 package dev.pileus.runtime;
 
+import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.internal.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// Processes untrusted input in a child JVM, so that memory exhaustion or an endless loop kills
 /// only that JVM and not the daemon.
@@ -45,55 +43,35 @@ public final class SeparateJvm {
     ///   standard error
     /// @param timeout applies separately to the wait for a free slot and to the run
     /// @throws IOException if the program fails, times out or runs out of memory
-    public static byte[] run(Class<?> program, byte[] input, Duration timeout, String... arguments)
+    public static byte[] run(Class<?> program, String input, Duration timeout, String... arguments)
             throws IOException {
         var free = FREE.computeIfAbsent(program, _ -> new Semaphore(MOST));
         try {
             if (!free.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException("too many others have to be looked at first");
             }
+            try {
+                return output(start(program, arguments).input(input).await(timeout));
+            } finally {
+                free.release();
+            }
+        } catch (TimeoutException e) {
+            throw new IOException("it takes longer than %d s".formatted(timeout.toSeconds()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("it was interrupted", e);
         }
-        try {
-            return runNow(program, input, timeout, arguments);
-        } finally {
-            free.release();
-        }
     }
 
-    private static byte[] runNow(
-            Class<?> program, byte[] input, Duration timeout, String... arguments)
-            throws IOException {
-        var process = start(program, arguments);
-        try {
-            var output =
-                    CompletableFuture.supplyAsync(
-                            () -> read(process.getInputStream()), Thread::startVirtualThread);
-            var errors =
-                    CompletableFuture.supplyAsync(
-                            () -> read(process.getErrorStream()), Thread::startVirtualThread);
-            write(process.getOutputStream(), input);
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("it takes longer than %d s".formatted(timeout.toSeconds()));
-            }
-            if (process.exitValue() == OUT_OF_MEMORY) {
-                throw new IOException("it needs too much memory");
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException(new String(errors.join(), StandardCharsets.UTF_8).strip());
-            }
-            return output.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("it was interrupted", e);
-        } finally {
-            process.destroyForcibly();
-        }
+    private static byte[] output(ProgramResult ended) throws IOException {
+        return switch (ended.code()) {
+            case 0 -> ended.outputBytes();
+            case OUT_OF_MEMORY -> throw new IOException("it needs too much memory");
+            default -> throw new IOException(ended.errors().strip());
+        };
     }
 
-    private static Process start(Class<?> program, String... arguments) throws IOException {
+    private static Subprocess start(Class<?> program, String... arguments) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
@@ -102,24 +80,6 @@ public final class SeparateJvm {
         var builder = new ProcessBuilder(command);
         // Removes the JVM option variables, which are meant for the daemon's JVM only.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
-        return builder.start();
-    }
-
-    /// Writes the child's input, ignoring errors: the child need not read it.
-    private static void write(OutputStream stream, byte[] input) {
-        try (stream) {
-            stream.write(input);
-        } catch (IOException e) {
-            // Ignores the write error: the child's exit code shows whether the unread input
-            // mattered.
-        }
-    }
-
-    private static byte[] read(InputStream stream) {
-        try (stream) {
-            return stream.readNBytes(LONGEST);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Subprocess.start(builder).keeping(LONGEST);
     }
 }

@@ -9,8 +9,7 @@ class SeparateJvmTest {
     @Test
     void endsWhatDoesNotEnd() {
         assertThatIOException()
-                .isThrownBy(
-                        () -> SeparateJvm.run(Endless.class, new byte[0], Duration.ofSeconds(1)))
+                .isThrownBy(() -> SeparateJvm.run(Endless.class, "", Duration.ofSeconds(1)))
                 .withMessage("it takes longer than 1 s");
     }
 

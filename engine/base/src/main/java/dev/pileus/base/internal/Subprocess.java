@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Feeds a started program, captures its output as UTF-8, and waits for it. The process never
-/// outlives the wait. Standard output that exceeds the limit is an error, since a part of a listing
-/// would pass for the whole.
+/// Feeds a started program, captures its output, and waits for it. The process never outlives the
+/// wait. Standard output that exceeds the limit is an error, since a part of a listing would pass
+/// for the whole.
 public final class Subprocess {
     /// The maximum number of waits for a stream that a daemon may hold. With a single long wait, a
     /// pause of the whole host could use up the time before the output is read.
@@ -115,13 +115,13 @@ public final class Subprocess {
         if (!process.waitFor(end.left())) {
             throw new TimeoutException();
         }
-        var text = output.await(end);
+        var bytes = output.await(end);
         if (output.cut) {
             throw new IOException("the output is longer than " + limit + " bytes");
         }
-        var messages = errors.await(end);
+        var messages = new String(errors.await(end), StandardCharsets.UTF_8);
         return new ProgramResult(
-                process.exitValue(), text, errors.cut ? messages + ProgramResult.CUT : messages);
+                process.exitValue(), bytes, errors.cut ? messages + "\n[...]" : messages);
     }
 
     private void feed() {
@@ -168,7 +168,7 @@ public final class Subprocess {
             }
         }
 
-        String await(Deadline end) throws IOException, InterruptedException, TimeoutException {
+        byte[] await(Deadline end) throws IOException, InterruptedException, TimeoutException {
             if (leavesDaemons) {
                 for (var i = 0; i < DRAIN_WAITS && thread.isAlive(); i++) {
                     thread.join(DRAIN_WAIT);
@@ -179,7 +179,7 @@ public final class Subprocess {
             if (reading.state() == Future.State.FAILED) {
                 throw new IOException(reading.exceptionNow());
             }
-            return kept.toString(StandardCharsets.UTF_8);
+            return kept.toByteArray();
         }
     }
 }

@@ -18,7 +18,10 @@ class SubprocessTest {
     void passesMoreThanAPipeHoldsOnAllStreams() throws Exception {
         var text = "日本".repeat(100_000);
         var script = "text=$(cat); printf %s $text >&2; printf %s $text; exit 3";
-        assertThat(shell(script).input(text).await()).isEqualTo(new ProgramResult(3, text, text));
+        var ended = shell(script).input(text).await();
+        assertThat(ended.code()).isEqualTo(3);
+        assertThat(ended.output()).isEqualTo(text);
+        assertThat(ended.errors()).isEqualTo(text);
     }
 
     @Test
@@ -30,8 +33,7 @@ class SubprocessTest {
 
     @Test
     void marksErrorsThatWereCut() throws Exception {
-        assertThat(shell("printf abcd >&2").keeping(3).await().errors())
-                .isEqualTo("abc" + ProgramResult.CUT);
+        assertThat(shell("printf abcd >&2").keeping(3).await().errors()).isEqualTo("abc\n[...]");
     }
 
     @Test

@@ -67,11 +67,7 @@ final class BackupCheck implements TarCheck.Visitor {
             var timeout = LEAST_TIME.plusSeconds(Files.size(file) / SLOWEST);
             var output =
                     SeparateJvm.run(
-                            BackupCheck.class,
-                            new byte[0],
-                            timeout,
-                            file.toString(),
-                            compression.name());
+                            BackupCheck.class, "", timeout, file.toString(), compression.name());
             var input = new DataInputStream(new ByteArrayInputStream(output));
             var found = new ArrayList<Span>();
             for (var left = input.readInt(); left > 0; left--) {

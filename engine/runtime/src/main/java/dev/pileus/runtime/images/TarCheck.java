@@ -150,11 +150,7 @@ public final class TarCheck {
         try {
             var told =
                     SeparateJvm.run(
-                            TarCheck.class,
-                            new byte[0],
-                            TIMEOUT,
-                            file.toString(),
-                            compression.name());
+                            TarCheck.class, "", TIMEOUT, file.toString(), compression.name());
             return Content.read(told);
         } catch (IOException e) {
             throw new ApiException(400, String.valueOf(e.getMessage()));

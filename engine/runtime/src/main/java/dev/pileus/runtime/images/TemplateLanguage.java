@@ -150,7 +150,7 @@ final class TemplateLanguage {
 
         /// Renders a template in a child JVM, with limits on time and memory.
         static String render(String template, Map<String, Object> values) throws IOException {
-            var task = Json.mapper().writeValueAsBytes(new Task(template, values));
+            var task = Json.mapper().writeValueAsString(new Task(template, values));
             return new String(
                     SeparateJvm.run(TemplateProgram.class, task, TIMEOUT), StandardCharsets.UTF_8);
         }
