@@ -134,6 +134,7 @@ class FolderIT {
             repair.becomeOnlyVoter(new SecureRandom());
         }
         assertThat(TestGroup.names(group.reopen(1))).containsExactly("node1", "node2");
+        group.stop(1);
         assertThat(content().keySet()).filteredOn(file -> file.contains("/torn-")).hasSize(2);
     }
 
