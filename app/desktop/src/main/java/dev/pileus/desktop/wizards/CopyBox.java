@@ -1,12 +1,10 @@
 package dev.pileus.desktop.wizards;
 
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -68,17 +66,7 @@ public final class CopyBox {
     /// may be a token, so on POSIX file systems only the file's owner can read it.
     private static Phrase saved(Path file, String text) {
         try {
-            Files.deleteIfExists(file);
-            var isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-            Files.createFile(
-                    file,
-                    isPosix
-                            ? new FileAttribute<?>[] {
-                                PosixFilePermissions.asFileAttribute(
-                                        PosixFilePermissions.fromString("rw-------"))
-                            }
-                            : new FileAttribute<?>[0]);
-            Files.writeString(file, text);
+            DurableFiles.write(file, text, "rw-------");
             return Phrase.of("wizard.saved");
         } catch (IOException unwritable) {
             return Phrase.of("wizard.unsaved", String.valueOf(unwritable.getMessage()));
