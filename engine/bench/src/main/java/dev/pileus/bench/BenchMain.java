@@ -84,10 +84,10 @@ public final class BenchMain implements Runnable {
         var results = new Results();
         var everything = !starts && !rates && !btrfs && !moves;
         if (everything || starts) {
-            new Starts(results, out).run(only, rounds);
+            repeat("Starts", new Starts(results)::measure, out);
         }
         if (everything || rates) {
-            new Rates(results, out, Duration.ofSeconds(seconds)).run(only, rounds);
+            repeat("Rates", new Rates(results, out, Duration.ofSeconds(seconds))::measure, out);
         }
         if (everything || btrfs) {
             new BtrfsLaunches(results, out).run(only, rounds);
@@ -103,6 +103,19 @@ public final class BenchMain implements Runnable {
         out.println();
         out.print(Rates.ratios(results));
         out.flush();
+    }
+
+    private void repeat(String title, Consumer<MeasuredProduct> measure, PrintWriter out) {
+        for (var round = 1; round <= rounds; round++) {
+            for (var product : only) {
+                try {
+                    measure.accept(product);
+                    out.printf("%s, round %d: %s%n", title, round, product.title());
+                } catch (IllegalStateException missing) {
+                    out.printf("%s is left out: %s%n", product.title(), missing.getMessage());
+                }
+            }
+        }
     }
 
     private void race(Results results) {

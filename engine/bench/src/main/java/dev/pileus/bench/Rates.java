@@ -40,19 +40,6 @@ record Rates(Results results, PrintWriter out, Duration period) {
     /// visits each member twice.
     private static final int TURNS = 2 * MEMBERS;
 
-    void run(List<MeasuredProduct> products, int rounds) {
-        for (var round = 1; round <= rounds; round++) {
-            for (var product : products) {
-                try {
-                    measure(product);
-                    out.printf("Rates, round %d: %s%n", round, product.title());
-                } catch (IllegalStateException missing) {
-                    out.printf("%s is left out: %s%n", product.title(), missing.getMessage());
-                }
-            }
-        }
-    }
-
     /// Returns a line for each figure with our engine's value divided by that of Incus.
     static String ratios(Results results) {
         var text = new StringBuilder();
@@ -68,7 +55,7 @@ record Rates(Results results, PrintWriter out, Duration period) {
         return text.toString();
     }
 
-    private void measure(MeasuredProduct product) {
+    void measure(MeasuredProduct product) {
         try (var cluster = product.cluster(MEMBERS)) {
             writes(product.title(), cluster);
         }

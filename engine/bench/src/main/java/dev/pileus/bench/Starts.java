@@ -9,33 +9,18 @@ import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.RealCluster;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToDoubleFunction;
 
 /// Measures how fast members start and form clusters, the rates of one client that writes and reads
 /// a profile, and their memory use. Only one product runs at a time.
-record Starts(Results results, PrintWriter out) {
+record Starts(Results results) {
     private static final Duration ASKING = Duration.ofSeconds(10);
     private static final Duration SETTLING = Duration.ofSeconds(20);
 
-    void run(List<MeasuredProduct> products, int rounds) {
-        for (var round = 1; round <= rounds; round++) {
-            for (var product : products) {
-                try {
-                    measure(product);
-                    out.printf("Starts, round %d: %s%n", round, product.title());
-                } catch (IllegalStateException missing) {
-                    out.printf("%s is left out: %s%n", product.title(), missing.getMessage());
-                }
-            }
-        }
-    }
-
-    private void measure(MeasuredProduct product) {
+    void measure(MeasuredProduct product) {
         try (var cluster = formed(product, 3)) {
             var members = cluster.members();
             results.add(
