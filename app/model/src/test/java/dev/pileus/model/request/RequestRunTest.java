@@ -124,6 +124,18 @@ class RequestRunTest {
     }
 
     @Test
+    void deletesAVolumeOrItsSnapshotOnlyOnItsOwnMember() {
+        var volume = new Entity.Volume("fast", "default", "data", "m1");
+        copied(BOTH, SNAPSHOT, SNAPSHOT);
+
+        run(new VolumeRequest.DeleteSnapshot(volume, "s1"));
+        run(new VolumeRequest.Delete(volume));
+
+        assertThat(deletions())
+                .containsExactly("DELETE " + DATA + "/snapshots/s1@m1", DELETE_ORIGINAL);
+    }
+
+    @Test
     void aCancelledCopyIsDeleted() {
         copied(BOTH, SNAPSHOT, SNAPSHOT);
         cancelsDuringCopy = true;

@@ -156,6 +156,21 @@ class HostCephTest {
     }
 
     @Test
+    void keepsTheLoopFileOfAPurgedOsdWhoseIdIsReused() {
+        host.configure(ACCESS);
+        var purged = new UUID(9, 9);
+        var directory = files.daemon("osd", 3);
+        CephFiles.write(directory.resolve("fsid"), purged + "\n", CephFiles.PUBLIC);
+        CephFiles.write(directory.resolve("block"), "objects", CephFiles.SECRET);
+
+        host.addOsd("d", LOOP, "");
+
+        assertThat(directory.resolveSibling("purged-" + purged).resolve("block"))
+                .hasContent("objects");
+        assertThat(directory.resolve("block")).hasSize(FakeCeph.GIB);
+    }
+
+    @Test
     void refusesARecordOfALaterVersion() {
         host.configure(ACCESS);
         new OsdRecord(2, NEW.toString(), LOOP.identity(), true).save(files);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Example;
+import dev.pileus.database.raft.codec.ByteReader;
 import dev.pileus.database.raft.codec.ByteWriter;
 import dev.pileus.database.raft.wire.ChannelClients;
 import dev.pileus.database.raft.wire.ChannelClients.Lane;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,42 @@ class MemberRequestHandlerIT {
                         assertThat(TestGroup.names(member))
                                 .containsExactly("node1", "node2", "node3");
                     });
+        }
+    }
+
+    @Test
+    void keepsItsReplicaUnlessACurrentMembershipOmitsIt() throws Exception {
+        try (var group = TestGroup.voters(folder, 3)) {
+            long target = group.followerId();
+            long sender = target % 3 + 1;
+            group.member(target).catchUp(TIMEOUT);
+            var outdated = new GroupConfiguration(0, Map.of(sender, RaftRole.VOTER));
+            var listing = new GroupConfiguration(1_000, Map.of(target, RaftRole.VOTER));
+            try (var links = new ChannelClients(group.network.of(sender))) {
+                for (var membership : List.of(outdated, listing)) {
+                    var proof = new ByteWriter();
+                    membership.encode(proof);
+                    links.call(
+                            target,
+                            Lane.CALLS,
+                            RequestKind.STOP_REPLICA,
+                            addressed(group, proof.toBytes()),
+                            TIMEOUT);
+
+                    var status =
+                            links.call(
+                                    target,
+                                    Lane.CALLS,
+                                    RequestKind.STATUS,
+                                    addressed(group, new byte[0]),
+                                    TIMEOUT);
+                    assertThat(
+                                    ReplicaStatus.decode(new ByteReader(status))
+                                            .membership()
+                                            .lists(target))
+                            .isTrue();
+                }
+            }
         }
     }
 
