@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Json;
@@ -35,6 +36,15 @@ public final class SnapshotsRepository {
             Reader reader, StoredInstance instance, String name) {
         return load(reader, "instance_id = ? AND name = ?", instance.id(), name).stream()
                 .findFirst();
+    }
+
+    /// Reloads a snapshot, which may have been renamed; 404 if it was deleted.
+    public static StoredInstanceSnapshot latest(
+            Reader reader, StoredInstance instance, StoredInstanceSnapshot snapshot) {
+        return all(reader, instance).stream()
+                .filter(one -> one.id() == snapshot.id())
+                .findFirst()
+                .orElseThrow(() -> new ApiException(404, "Instance snapshot not found"));
     }
 
     /// Returns the expired snapshots of the instances on a member.

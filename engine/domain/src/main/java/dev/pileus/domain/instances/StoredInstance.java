@@ -53,6 +53,10 @@ public record StoredInstance(
         return url(project, name);
     }
 
+    public String snapshotUrl(String snapshot) {
+        return Urls.in(project, "instances", name, "snapshots", snapshot);
+    }
+
     public static String url(String project, String name) {
         return Urls.in(project, "instances", name);
     }

@@ -264,7 +264,7 @@ public final class InstanceRefresh {
 
         private void publish(String action, String snapshot) {
             events.publish(
-                    LifecycleEvent.of(action, SnapshotsService.url(instance, snapshot))
+                    LifecycleEvent.of(action, instance.snapshotUrl(snapshot))
                             .in(instance.project()));
         }
     }

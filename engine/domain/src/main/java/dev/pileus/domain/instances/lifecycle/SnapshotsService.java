@@ -9,7 +9,6 @@ import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
-import dev.pileus.domain.Urls;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
@@ -251,19 +250,11 @@ public final class SnapshotsService {
                 },
                 reader ->
                         InstanceStatements.renameSnapshot(
-                                latest(reader, instance, snapshot), name));
+                                SnapshotsRepository.latest(reader, instance, snapshot), name));
         events.publish(
-                LifecycleEvent.of("instance-snapshot-renamed", url(instance, newName))
+                LifecycleEvent.of("instance-snapshot-renamed", instance.snapshotUrl(newName))
                         .in(instance.project())
                         .with("old_name", name));
-    }
-
-    private static StoredInstanceSnapshot latest(
-            Reader reader, StoredInstance instance, StoredInstanceSnapshot snapshot) {
-        return SnapshotsRepository.all(reader, instance).stream()
-                .filter(one -> one.id() == snapshot.id())
-                .findFirst()
-                .orElseThrow(() -> new ApiException(404, "Instance snapshot not found"));
     }
 
     /// Starts an operation that deletes a snapshot.
@@ -372,7 +363,7 @@ public final class SnapshotsService {
                                                 held -> job.run(held, latest(instance))))
                         .in(instance.project())
                         .about("instances", instance.url())
-                        .about("instances_snapshots", url(instance, snapshot)));
+                        .about("instances_snapshots", instance.snapshotUrl(snapshot)));
     }
 
     private StoredInstance latest(StoredInstance instance) {
@@ -400,10 +391,7 @@ public final class SnapshotsService {
     }
 
     private void publish(String action, StoredInstance instance, String snapshot) {
-        events.publish(LifecycleEvent.of(action, url(instance, snapshot)).in(instance.project()));
-    }
-
-    static String url(StoredInstance instance, String snapshot) {
-        return Urls.in(instance.project(), "instances", instance.name(), "snapshots", snapshot);
+        events.publish(
+                LifecycleEvent.of(action, instance.snapshotUrl(snapshot)).in(instance.project()));
     }
 }
