@@ -105,6 +105,10 @@ public sealed class ServerApi permits ServerClient {
         return new ProjectCalls(calls);
     }
 
+    public final CollectionCalls collections() {
+        return new CollectionCalls(calls);
+    }
+
     public final InternalCalls internal() {
         return new InternalCalls(calls);
     }
