@@ -6,10 +6,10 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.planfile.PlanFile;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.ReopenedPlan;
+import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class ApplyCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         try {
-            var saved = PlanFormat.load(file);
+            var saved = PlanFormat.open(file);
             var application =
                     new PlanApplication(
                             saved,
@@ -80,7 +80,7 @@ final class ApplyCommand extends ConsoleCommand {
         }
     }
 
-    private static Target address(PlanFile saved) {
+    private static Target address(SavedPlan saved) {
         try {
             return Target.parse(saved.cluster().address());
         } catch (IllegalArgumentException unusable) {
@@ -122,11 +122,11 @@ final class ApplyCommand extends ConsoleCommand {
             PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {
         var read = ClusterReading.fresh(cluster, invocation);
-        application.file().cluster().verify(read);
+        application.saved().cluster().verify(read);
         var image =
                 ClusterReading.withServices(
-                        cluster, invocation, application.file().request(), read);
-        var context = ClusterReading.context(cluster, application.file().request(), image);
+                        cluster, invocation, application.saved().request(), read);
+        var context = ClusterReading.context(cluster, application.saved().request(), image);
         var plan = application.plan(image, context, invocation.messages());
         refuse(plan.objections(), OUTDATED);
         return plan;

@@ -3,8 +3,8 @@ package dev.pileus.command;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.planfile.PlanInputs;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -57,7 +57,7 @@ final class ClusterReading {
     static ClusterImage withServices(
             ConnectedCluster cluster,
             Invocation invocation,
-            ChangeRequest request,
+            Plannable request,
             ClusterImage image) {
         boolean leaves =
                 request instanceof MemberRequest.Evacuate
@@ -67,7 +67,7 @@ final class ClusterReading {
     }
 
     static PlanningContext context(
-            ConnectedCluster cluster, ChangeRequest request, ClusterImage image) {
+            ConnectedCluster cluster, Plannable request, ClusterImage image) {
         return new PlanInputs(
                         cluster.connection(), cluster.remote(), cluster.book(), cluster.connector())
                 .contextFor(request, image);

@@ -235,7 +235,7 @@ class HouseRulesTest {
         }
         return called.equals("CertificateReplacement.run")
                 || (owner.isAssignableTo(ResourceKind.class)
-                        && access.getName().matches("update|delete"))
+                        && access.getName().matches("create|update|delete"))
                 || (owner.getName().matches("dev\\.pileus\\.client\\..*Calls")
                         && !access.getName().matches(READS));
     }

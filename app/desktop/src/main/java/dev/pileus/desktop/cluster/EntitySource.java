@@ -133,7 +133,7 @@ public final class EntitySource implements SearchSource {
     }
 
     private static <T> Stream<Thing> resources(ResourceView<T> view, ClusterImage image) {
-        return view.kind().in(image.definitions()).stream()
+        return view.kind().in(image).stream()
                 .map(one -> new Thing(view.kind().subject(one), view.name(one), view.detail(one)));
     }
 

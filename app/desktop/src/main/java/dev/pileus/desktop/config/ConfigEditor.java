@@ -12,11 +12,10 @@ import dev.pileus.model.config.YamlDocument.MalformedException;
 import dev.pileus.model.edits.internal.SharedEdit;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
-import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.internal.ReviewedPlans;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -69,11 +68,8 @@ public final class ConfigEditor implements Content {
             Subject entity, ClusterContext context, Consent consent) {
         var image = context.image();
         var runner = PlanRunner.of(context.connection());
-        if (!(entity instanceof Entity known)) {
-            return Optional.empty();
-        }
-        return ConfigDocuments.of(
-                known,
+        return ConfigDocuments.ofSubject(
+                entity,
                 context.server(),
                 change -> {
                     var plan = ReviewedPlans.of(change, image, context.planning());
@@ -87,9 +83,9 @@ public final class ConfigEditor implements Content {
     /// Thrown instead of saving a resource that instances use, whose edit runs as a plan.
     private static final class InUseException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        private final transient ConfigChange change;
+        private final transient Plannable change;
 
-        InUseException(ConfigChange change) {
+        InUseException(Plannable change) {
             super(change.subject().name() + " is in use");
             this.change = change;
         }

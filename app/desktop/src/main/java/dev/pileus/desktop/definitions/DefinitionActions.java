@@ -10,13 +10,13 @@ import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
+import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -82,13 +82,11 @@ public final class DefinitionActions {
                                 id,
                                 Phrase.of(title),
                                 MaterialDesignD.DELETE,
-                                entity ->
-                                        entity instanceof Entity
-                                                && entity.all().stream().allMatch(kind),
+                                entity -> entity.all().stream().allMatch(kind),
                                 this::delete)
                         .on("Delete")
                         .unless(entity ->
-                                entities(entity).stream().anyMatch(DefinitionDeletion::isKept)
+                                entity.all().stream().anyMatch(ResourceKinds::isPermanent)
                                         ? Optional.of(Phrase.of("definitions.delete.kept"))
                                         : Optional.empty())
                         .dangerous());
@@ -273,10 +271,6 @@ public final class DefinitionActions {
     }
 
     private void delete(Subject entity) {
-        context.plans().propose(new DefinitionChange.Delete(entities(entity)));
-    }
-
-    private static List<Entity> entities(Subject selection) {
-        return ((Entity) selection).all();
+        context.plans().propose(ResourceRequest.deletion(entity));
     }
 }

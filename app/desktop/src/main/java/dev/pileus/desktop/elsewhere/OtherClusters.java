@@ -19,9 +19,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.resource.internal.ResourceKinds;
-import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
@@ -180,7 +178,7 @@ public final class OtherClusters implements SearchSource {
                     Stream.<Supplier<Stream<Named>>>of(
                                     () -> members(server),
                                     () -> instances(server),
-                                    () -> resources(new ClientSource(server)),
+                                    () -> resources(server),
                                     () -> volumes(server))
                             .flatMap(OtherClusters::emptyOnFailure)
                             .toList());
@@ -210,13 +208,13 @@ public final class OtherClusters implements SearchSource {
                 .map(key -> new Named(new Entity.Instance(key.project(), key.name())));
     }
 
-    private static Stream<Named> resources(ClusterSource source) {
+    private static Stream<Named> resources(ServerApi server) {
         return ResourceViews.ALL.stream()
-                .flatMap(view -> emptyOnFailure(() -> resources(source, view)));
+                .flatMap(view -> emptyOnFailure(() -> resources(server, view)));
     }
 
-    private static <T> Stream<Named> resources(ClusterSource source, ResourceView<T> view) {
-        return view.kind().list(source).stream()
+    private static <T> Stream<Named> resources(ServerApi server, ResourceView<T> view) {
+        return view.kind().list(server).stream()
                 .map(one -> new Named(view.kind().subject(one), view.name(one)));
     }
 
@@ -261,9 +259,7 @@ public final class OtherClusters implements SearchSource {
                     image.instance(new InstanceKey(project, name)).isPresent();
             case Entity.Volume volume -> image.definitions().pool(volume.pool()).isPresent();
             default ->
-                    ResourceKinds.of(entity)
-                            .flatMap(kind -> kind.find(entity, image.definitions()))
-                            .isPresent();
+                    ResourceKinds.of(entity).flatMap(kind -> kind.find(entity, image)).isPresent();
         };
     }
 }

@@ -3,9 +3,9 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.scriptlet.ScriptletSetup;
@@ -33,7 +33,7 @@ record PlanOption(
         Function<Outcome, Optional<WindowNotice.Choice>> next,
         Optional<Source> source) {
     /// The request and planning context from which a plan is computed.
-    record Source(ChangeRequest request, PlanningContext context) {}
+    record Source(Plannable request, PlanningContext context) {}
 
     PlanOption(Phrase title, Supplier<? extends PlannedChange> change) {
         this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());

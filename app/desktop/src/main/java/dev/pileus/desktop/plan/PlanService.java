@@ -14,8 +14,8 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -83,7 +83,7 @@ public final class PlanService {
         this.notices = new PlanNotices(shell, running, lifetime);
     }
 
-    public void propose(ChangeRequest request) {
+    public void propose(Plannable request) {
         propose(Proposal.of(request));
     }
 
@@ -94,15 +94,15 @@ public final class PlanService {
     }
 
     /// Opens the plan dialog for a plan file.
-    public void propose(PlanApplication saved, PlanningContext context) {
-        var request = saved.file().request();
+    public void propose(PlanApplication application, PlanningContext context) {
+        var request = application.saved().request();
         var option =
                 new PlanOption(
                         Phrase.verbatim(""),
                         () -> {
                             var image = imageFor(request);
                             var messages = shell.messages().get();
-                            return () -> saved.plan(image, context, messages);
+                            return () -> application.plan(image, context, messages);
                         },
                         Optional.empty(),
                         _ -> Optional.empty(),
@@ -128,7 +128,7 @@ public final class PlanService {
         return saver;
     }
 
-    private void propose(ChangeRequest request, List<PlanOption> options) {
+    private void propose(Plannable request, List<PlanOption> options) {
         propose(
                 request.plansRemainder()
                         ? new PlanJob(request.subject(), options, false)
@@ -150,7 +150,7 @@ public final class PlanService {
         }
     }
 
-    public void run(ChangeRequest request) {
+    public void run(Plannable request) {
         run(Proposal.of(request));
     }
 
@@ -175,7 +175,7 @@ public final class PlanService {
 
     /// Returns the cluster state to plan a request with. Only for a move does it include the
     /// instances' disk usage, which changes every few seconds.
-    private ClusterImage imageFor(ChangeRequest request) {
+    private ClusterImage imageFor(Plannable request) {
         return request instanceof InstanceRequest.Move
                 ? cluster.states().image().getValue()
                 : cluster.image().get();

@@ -3,7 +3,7 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
@@ -35,9 +35,9 @@ public final class Proposal {
     }
 
     /// One way to make a change, such as an evacuation mode.
-    public record Variant(Phrase title, ChangeRequest request) {}
+    public record Variant(Phrase title, Plannable request) {}
 
-    public static Proposal of(ChangeRequest request) {
+    public static Proposal of(Plannable request) {
         return of(List.of(new Variant(Phrase.verbatim(""), request)));
     }
 
@@ -81,7 +81,7 @@ public final class Proposal {
 
     /// Returns the default change request: the first of the alternatives, such as evacuation modes,
     /// that the user can choose from.
-    ChangeRequest request() {
+    Plannable request() {
         return variants.getFirst().request();
     }
 
@@ -89,7 +89,7 @@ public final class Proposal {
     /// evacuation mode. An option plans its request anew on every call.
     ///
     /// @param image returns the latest cluster state for a request
-    List<PlanOption> options(PlanningContext base, Function<ChangeRequest, ClusterImage> image) {
+    List<PlanOption> options(PlanningContext base, Function<Plannable, ClusterImage> image) {
         var planning = context.apply(base);
         Optional<BiConsumer<PlannedChange, Set<Object>>> again =
                 retry.map(work -> (_, _) -> work.run());

@@ -8,12 +8,12 @@ import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.planfile.PlanFile;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlanInputs;
 import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.planfile.SavedPlan;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
@@ -73,7 +73,7 @@ public final class PlanFileActions {
 
     /// Saves a request's plan to a file. Computes the plan before asking for the file name, since
     /// the cluster may change meanwhile.
-    private void save(ChangeRequest request, PlanningContext planning, Consumer<Remark> result) {
+    private void save(Plannable request, PlanningContext planning, Consumer<Remark> result) {
         var image = context.image();
         var name =
                 context.shell()
@@ -82,10 +82,10 @@ public final class PlanFileActions {
                         .get()
                         .map(ClusterEntry::name)
                         .orElse(context.connection().connection().name());
-        PlanFile plan;
+        SavedPlan plan;
         try {
             plan =
-                    PlanFile.of(
+                    SavedPlan.of(
                             request,
                             image,
                             planning,
@@ -99,7 +99,7 @@ public final class PlanFileActions {
                 .ifPresent(file -> write(plan, file, result));
     }
 
-    private void write(PlanFile plan, Path file, Consumer<Remark> result) {
+    private void write(SavedPlan plan, Path file, Consumer<Remark> result) {
         context.tasks()
                 .start(
                         "save a plan",
@@ -129,7 +129,7 @@ public final class PlanFileActions {
                         "open a plan",
                         context.lifetime(),
                         () -> {
-                            var plan = PlanFormat.load(file);
+                            var plan = PlanFormat.open(file);
                             plan.cluster().verify(image);
                             return new Opened(
                                     new PlanApplication(plan, applied, false),

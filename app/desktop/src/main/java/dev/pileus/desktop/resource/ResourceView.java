@@ -44,6 +44,6 @@ public interface ResourceView<T> {
 
     /// Returns an entity's page; empty if the cluster does not list it.
     default Optional<PlainPage> pageOf(Subject entity, ClusterImage cluster) {
-        return kind().find(entity, cluster.definitions()).map(found -> page(found, cluster));
+        return kind().find(entity, cluster).map(found -> page(found, cluster));
     }
 }

@@ -4,16 +4,22 @@ import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
-/// The registry of the views of resources.
+/// The registry of the views of resources. Those in other packages are services.
 public final class ResourceViews {
     public static final List<ResourceView<?>> ALL =
-            List.of(
-                    new StoragePoolResourceView(),
-                    new NetworkResourceView(),
-                    new ImageResourceView(),
-                    new ProfileResourceView(),
-                    new ProjectResourceView());
+            Stream.concat(
+                            Stream.of(
+                                    new StoragePoolResourceView(),
+                                    new NetworkResourceView(),
+                                    new ImageResourceView(),
+                                    new ProfileResourceView(),
+                                    new ProjectResourceView()),
+                            ServiceLoader.load(ResourceView.class).stream()
+                                    .<ResourceView<?>>map(ServiceLoader.Provider::get))
+                    .toList();
 
     private ResourceViews() {}
 

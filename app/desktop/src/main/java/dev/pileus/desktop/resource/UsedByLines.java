@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Turns the URLs in a `used_by` list into names.
-final class UsedByLines {
+public final class UsedByLines {
     private static final int MOST = 100;
     private static final int SHORT_FINGERPRINT = 12;
     private static final Pattern URL =
@@ -20,7 +20,7 @@ final class UsedByLines {
 
     private UsedByLines() {}
 
-    static Fact fact(List<String> urls) {
+    public static Fact fact(List<String> urls) {
         return new Fact("inspector.users", lines(urls));
     }
 

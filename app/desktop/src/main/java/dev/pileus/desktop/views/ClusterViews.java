@@ -9,6 +9,8 @@ import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.status.internal.MemberStanding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -16,6 +18,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import javafx.beans.property.SimpleObjectProperty;
 
 /// Registers the table views of the open cluster with the main window.
 public final class ClusterViews {
@@ -43,7 +46,8 @@ public final class ClusterViews {
                         new WarningTable());
         listings.forEach(listing -> shell.views().add(view(listing), lifetime));
         for (var resource : ResourceViews.ALL) {
-            ResourceTable.of(resource).ifPresent(table -> shell.views().add(view(table), lifetime));
+            ResourceTable.of(resource)
+                    .ifPresent(table -> addWhileSupported(resource.kind(), view(table), lifetime));
         }
         lifetime.follow(
                 cluster.image(), image -> shell.silentMembers().set(MemberStanding.missing(image)));
@@ -55,6 +59,19 @@ public final class ClusterViews {
         lifetime.follow(
                 shell.projects().chosen(),
                 _ -> keepSelectionIf(one -> shell.projects().shows(one.project())));
+    }
+
+    private void addWhileSupported(ResourceKind<?, ?, ?> kind, View view, Lifetime lifetime) {
+        var shown = new SimpleObjectProperty<>(lifetime.child());
+        lifetime.follow(
+                cluster.image().map(kind::isSupported),
+                supported -> {
+                    shown.get().close();
+                    shown.set(lifetime.child());
+                    if (supported) {
+                        shell.views().add(view, shown.get());
+                    }
+                });
     }
 
     /// Clears the selection if any selected entity is hidden, so that keys such as Delete cannot
@@ -87,12 +104,11 @@ public final class ClusterViews {
     /// loading or could not be read, since 0 would claim that there are none.
     private static CountBadge badge(
             TableDefinition<?> listing, ClusterImage image, String project) {
-        if (image.pending().contains(listing.part())) {
+        var doubt = listing.doubt(image);
+        if (doubt.filter(Doubt.Pending.class::isInstance).isPresent()) {
             return CountBadge.LOADING;
         }
-        boolean unread =
-                image.unread().stream().anyMatch(one -> one.part() == listing.part())
-                        && listing.rows(image).isEmpty();
+        boolean unread = doubt.isPresent() && listing.rows(image).isEmpty();
         return unread
                 ? CountBadge.NONE
                 : project.isEmpty() ? listing.badge(image) : listing.badge(image, project);

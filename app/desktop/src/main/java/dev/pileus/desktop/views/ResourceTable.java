@@ -4,6 +4,7 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.resource.ResourceView;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -39,8 +40,13 @@ record ResourceTable<T>(
     }
 
     @Override
+    public Optional<Doubt> doubt(ClusterImage image) {
+        return kind.doubt(image);
+    }
+
+    @Override
     public List<T> rows(ClusterImage image) {
-        return kind.in(image.definitions());
+        return kind.in(image);
     }
 
     @Override

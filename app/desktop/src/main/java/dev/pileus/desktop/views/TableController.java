@@ -82,7 +82,7 @@ final class TableController<T> {
         rows =
                 new EntityTable<>(
                         table, listing, shell, messages, ColumnMemory.read(settings, name));
-        hints = new TableHints(name, listing.part(), messages, filter::clear);
+        hints = new TableHints(name, listing, messages, filter::clear);
         filter.textProperty().addListener((_, _, _) -> narrow());
         filter.addEventFilter(KeyEvent.KEY_PRESSED, this::leaveFilter);
         table.addEventFilter(KeyEvent.KEY_PRESSED, this::begin);

@@ -6,6 +6,7 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
@@ -27,6 +28,11 @@ interface TableDefinition<T> {
     /// Returns the part of the `ClusterImage` (members, instances, ...) that the rows are read
     /// from.
     UnreadPart.Part part();
+
+    /// Returns why the rows may be incomplete or outdated; empty if they are current.
+    default Optional<Doubt> doubt(ClusterImage image) {
+        return Doubt.about(image, part());
+    }
 
     List<Column<T>> columns();
 

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
@@ -16,13 +17,13 @@ import javafx.scene.layout.VBox;
 /// Provides the placeholder of an empty table, and the warning above rows that may be stale.
 final class TableHints {
     private final String name;
-    private final UnreadPart.Part part;
+    private final TableDefinition<?> table;
     private final Messages messages;
     private final Runnable clearFilter;
 
-    TableHints(String name, UnreadPart.Part part, Messages messages, Runnable clearFilter) {
+    TableHints(String name, TableDefinition<?> table, Messages messages, Runnable clearFilter) {
         this.name = name;
-        this.part = part;
+        this.table = table;
         this.messages = messages;
         this.clearFilter = clearFilter;
     }
@@ -36,7 +37,7 @@ final class TableHints {
         if (trouble.isPresent()) {
             return page(messages.text("views.unread"), trouble.get());
         }
-        if (image.pending().contains(part)) {
+        if (table.doubt(image).isPresent()) {
             var wheel = new ProgressIndicator();
             wheel.setMaxSize(32, 32);
             var page =
@@ -68,14 +69,12 @@ final class TableHints {
     }
 
     private boolean concernsMembers() {
-        return part == UnreadPart.Part.MEMBERS || part == UnreadPart.Part.INSTANCES;
+        return table.part() == UnreadPart.Part.MEMBERS || table.part() == UnreadPart.Part.INSTANCES;
     }
 
     private Optional<String> trouble(ClusterImage image) {
-        return image.unread().stream()
-                .filter(unread -> unread.part() == part)
-                .map(UnreadPart::reason)
-                .findFirst();
+        return table.doubt(image)
+                .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null);
     }
 
     private Node nothingMatches(String filter) {

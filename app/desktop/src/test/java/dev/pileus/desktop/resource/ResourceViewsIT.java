@@ -79,7 +79,10 @@ class ResourceViewsIT {
     void everyKindHasOneView() {
         assertThat(ResourceViews.ALL)
                 .<Object>map(ResourceView::kind)
-                .containsExactlyInAnyOrderElementsOf(ResourceKinds.ALL);
+                .containsExactlyInAnyOrderElementsOf(
+                        ResourceKinds.ALL.stream()
+                                .filter(kind -> !kind.descriptor().id().equals("sample"))
+                                .toList());
     }
 
     @Test

@@ -1,20 +1,18 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.definitions.internal.ResourceDeletion;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.DefinitionKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Subject;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Deletes storage pools, networks, images, profiles or projects. Servers refuse to delete those in
 /// use.
@@ -32,114 +30,69 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     public static DefinitionDeletion of(
             List<Entity> entities, ClusterDefinitions now, StockCommands commands) {
         var users = new LinkedHashMap<Entity, Integer>();
-        var left = entities.stream().filter(entity -> exists(entity, now)).toList();
-        (left.isEmpty() ? entities : left)
-                .forEach(entity ->
-                        users.put(
-                                entity,
-                                ResourceKinds.of(entity)
-                                        .map(kind -> users(kind, entity, now))
-                                        .orElse(0)));
+        for (var entity : entities) {
+            if (ResourceKinds.of(entity).orElse(null) instanceof DefinitionKind<?, ?, ?> kind) {
+                countUsers(kind, entity, now).ifPresent(count -> users.put(entity, count));
+            } else {
+                users.put(entity, 0); // an unknown kind stays in the plan as its obstacle
+            }
+        }
+        if (users.isEmpty()) {
+            entities.forEach(entity -> users.put(entity, 0));
+        }
         return new DefinitionDeletion(users, commands);
     }
 
-    /// Returns true for an unknown kind, which stays in the plan as its obstacle.
-    private static boolean exists(Entity entity, ClusterDefinitions now) {
-        return ResourceKinds.of(entity)
-                .map(kind -> kind.find(entity, now).isPresent())
-                .orElse(true);
-    }
-
-    private static <T> int users(
-            ResourceKind<?, T, ?> kind, Entity entity, ClusterDefinitions now) {
-        return kind.find(entity, now).map(kind::usedBy).map(List::size).orElse(0);
+    private static <T> Optional<Integer> countUsers(
+            DefinitionKind<?, T, ?> kind, Entity entity, ClusterDefinitions now) {
+        return kind.in(now).stream()
+                .filter(one -> kind.subject(one).equals(entity))
+                .findFirst()
+                .map(one -> kind.usedBy(one).size());
     }
 
     /// Returns whether the entity is the default project or a default profile, which cannot be
     /// deleted.
     public static boolean isKept(Entity entity) {
-        return ResourceKinds.of(entity).filter(kind -> kind.isPermanent(entity)).isPresent();
+        return ResourceKinds.isPermanent(entity);
     }
 
-    private List<Entity> entities() {
-        return users.keySet().stream()
-                .sorted((one, other) -> one.name().compareTo(other.name()))
-                .toList();
+    private ResourceDeletion plan() {
+        return new ResourceDeletion(Map.copyOf(users), commands, List.of(), List.of());
     }
 
     @Override
     public String key() {
-        return "definitions.delete.";
+        return plan().key();
     }
 
     @Override
     public List<Object> arguments() {
-        return List.of(entities().getFirst().name(), users.size());
+        return plan().arguments();
     }
 
     @Override
     public boolean isDestructive() {
-        return true;
+        return plan().isDestructive();
     }
 
     @Override
     public String effectHead() {
-        return "definitions.project";
+        return plan().effectHead();
     }
 
     @Override
     public boolean goesOnAfterFailure() {
-        return true;
+        return plan().goesOnAfterFailure();
     }
 
     @Override
     public List<Remark> obstacles() {
-        var unknown =
-                entities().stream()
-                        .filter(entity -> ResourceKinds.of(entity).isEmpty())
-                        .map(entity ->
-                                new Remark(
-                                        Tone.DANGER,
-                                        Phrase.of("definitions.delete.unknown", entity.name())))
-                        .toList();
-        if (!unknown.isEmpty()) {
-            return unknown;
-        }
-        return entities().stream()
-                .filter(entity -> users.getOrDefault(entity, 0) > 0)
-                .map(entity ->
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of(
-                                        "definitions.delete.used",
-                                        entity.name(),
-                                        users.getOrDefault(entity, 0))))
-                .toList();
+        return plan().obstacles();
     }
 
     @Override
     public List<Step> steps() {
-        return entities().stream()
-                .flatMap(
-                        entity -> ResourceKinds.of(entity).map(kind -> step(kind, entity)).stream())
-                .toList();
-    }
-
-    private <S extends Subject> Step step(ResourceKind<S, ?, ?> kind, Entity entity) {
-        var descriptor = kind.descriptor();
-        return new Step(
-                entity.name(),
-                Phrase.of("definitions.delete.kind." + descriptor.id()),
-                Phrase.verbatim(entity.project()),
-                commands.of(descriptor.command() + " delete", entity.name(), entity.project()),
-                new Delete<>(kind, descriptor.subject().cast(entity)));
-    }
-
-    private record Delete<S extends Subject>(ResourceKind<S, ?, ?> kind, S subject)
-            implements Task {
-        @Override
-        public void run(ServerApi server) {
-            kind.delete(server, subject);
-        }
+        return plan().steps();
     }
 }

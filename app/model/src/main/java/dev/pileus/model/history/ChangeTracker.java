@@ -40,11 +40,12 @@ final class ChangeTracker<T> {
     /// their values; none while this kind of entity cannot be read.
     List<SubjectDifference> look(Connection database, ClusterImage image) throws SQLException {
         var objects = kind.objects().apply(image);
-        if (!image.isCurrent(kind.part()) || (begun && objects.equals(last))) {
+        if (!kind.current().test(image) || (begun && objects.equals(last))) {
             return List.of();
         }
         if (!begun) {
             stored.putAll(KnownValues.of(database, kind.kind()));
+            stored.keySet().removeIf(subject -> !kind.names().test(subject.name()));
             begun = true;
         }
         last = objects;

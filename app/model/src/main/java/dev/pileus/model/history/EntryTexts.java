@@ -127,6 +127,10 @@ public final class EntryTexts {
                 switch (subject.kind()) {
                     case MEMBER, GROUP -> "cluster-" + code(subject.kind());
                     case SERVER -> "config";
+                    case OTHER ->
+                            HistorySubject.registered(subject.name())
+                                    .map(kind -> kind.descriptor().command().replace(' ', '-'))
+                                    .orElse("other");
                     default -> code(subject.kind());
                 };
         return event(noun + "-" + verb, name(subject));
@@ -206,6 +210,9 @@ public final class EntryTexts {
 
     private static String name(HistorySubject subject) {
         var name = EventNames.shortened(subject.name());
+        if (subject.kind() == Kind.OTHER && HistorySubject.registered(name).isPresent()) {
+            name = name.replaceAll("[^/]+/([^/]+)", "$1"); // drops the names of the collections
+        }
         return subject.project().isEmpty()
                 ? name
                 : new InstanceKey(subject.project(), name).title();

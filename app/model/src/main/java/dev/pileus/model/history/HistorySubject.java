@@ -1,5 +1,7 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.resource.internal.CollectionKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.InstanceKey;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -7,6 +9,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The entity that a history entry is about.
@@ -64,6 +67,14 @@ public record HistorySubject(Kind kind, String project, String name) {
                 switch (kind) {
                     case INSTANCE, PROFILE, NETWORK, VOLUME, IMAGE ->
                             project.isEmpty() ? InstanceKey.DEFAULT_PROJECT : project;
+                    case OTHER ->
+                            registered(name)
+                                    .filter(one -> !one.isClusterWide())
+                                    .map(_ ->
+                                            project.isEmpty()
+                                                    ? InstanceKey.DEFAULT_PROJECT
+                                                    : project)
+                                    .orElse("");
                     default -> "";
                 },
                 name);
@@ -100,7 +111,15 @@ public record HistorySubject(Kind kind, String project, String name) {
         return COLLECTIONS.getOrDefault(collection, Kind.OTHER);
     }
 
+    /// Returns the kind of a resource that is recorded as [Kind#OTHER], with its path as its name.
+    static Optional<CollectionKind<?, ?, ?>> registered(String path) {
+        return ResourceKinds.COLLECTIONS.stream().filter(kind -> kind.hasPath(path)).findFirst();
+    }
+
     private static HistorySubject inCollection(String path, String project) {
+        if (registered(path.substring(FIRST_SEGMENT)).isPresent()) {
+            return new HistorySubject(Kind.OTHER, project, path.substring(FIRST_SEGMENT));
+        }
         var segments = List.of(path.substring(FIRST_SEGMENT).split("/", 2));
         var kind = kindOf(segments.getFirst());
         var name = segments.size() > 1 ? segments.getLast() : "";

@@ -8,6 +8,7 @@ import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.resource.internal.CollectionKind;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,10 +31,12 @@ import java.util.stream.Stream;
 /// One kind of entity whose changes the history records, such as instances or profiles, with the
 /// function that flattens an entity into keys and values.
 ///
+/// @param names tells the names of this kind from others that are recorded as the same [Kind]
 /// @param values returns raw values, secrets included; none if the server does not know them
 record SubjectValues<T>(
         Kind kind,
-        Part part,
+        Predicate<String> names,
+        Predicate<ClusterImage> current,
         Function<ClusterImage, List<T>> objects,
         Function<T, HistorySubject> subject,
         Function<T, Map<String, String>> values) {
@@ -100,13 +104,40 @@ record SubjectValues<T>(
                     .flatMap(List::stream)
                     .toList();
 
+    private SubjectValues(
+            Kind kind,
+            Part part,
+            Function<ClusterImage, List<T>> objects,
+            Function<T, HistorySubject> subject,
+            Function<T, Map<String, String>> values) {
+        this(kind, _ -> true, image -> image.isCurrent(part), objects, subject, values);
+    }
+
     private static List<SubjectValues<?>> resources() {
         return ResourceKinds.ALL.stream()
                 .<SubjectValues<?>>flatMap(kind -> of(kind).stream())
                 .toList();
     }
 
+    private static <S extends Subject, T> SubjectValues<T> ofCollection(
+            CollectionKind<S, T, ?> kind) {
+        return new SubjectValues<>(
+                Kind.OTHER,
+                kind::hasPath,
+                image -> kind.doubt(image).isEmpty(),
+                kind::in,
+                one -> {
+                    var subject = kind.subject(one);
+                    return HistorySubject.keyed(
+                            Kind.OTHER, subject.project(), String.join("/", kind.path(subject)));
+                },
+                one -> flat(kind.fields(one)));
+    }
+
     private static <T> Optional<SubjectValues<T>> of(ResourceKind<?, T, ?> resource) {
+        if (resource instanceof CollectionKind<?, T, ?> collection) {
+            return Optional.of(ofCollection(collection));
+        }
         var kind = HistorySubject.kindOf(resource.descriptor().collection());
         Function<T, Subject> subject = resource::subject;
         return resource.history()
@@ -114,7 +145,7 @@ record SubjectValues<T>(
                         new SubjectValues<>(
                                 kind,
                                 resource.descriptor().part(),
-                                image -> resource.in(image.definitions()),
+                                resource::in,
                                 subject.andThen(one ->
                                         HistorySubject.keyed(kind, one.project(), one.name())),
                                 fields.andThen(SubjectValues::flat)));

@@ -40,7 +40,7 @@ public final class AppliedPlans {
     }
 
     /// Returns the latest run of a plan; empty if there was none.
-    Optional<RunRecord> of(PlanFile plan) {
+    Optional<RunRecord> of(SavedPlan plan) {
         var folder = folder(plan);
         if (!Files.exists(folder)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ public final class AppliedPlans {
     ///
     /// @param again whether to allow it although it was run before
     /// @return false if an earlier run forbids this one
-    boolean begin(PlanFile plan, boolean again) throws IOException {
+    boolean begin(SavedPlan plan, boolean again) throws IOException {
         var folder = folder(plan);
         AtomicFile.closeDirectory(folder);
         try {
@@ -73,14 +73,14 @@ public final class AppliedPlans {
         return true;
     }
 
-    void end(PlanFile plan, boolean done) throws IOException {
+    void end(SavedPlan plan, boolean done) throws IOException {
         AtomicFile.write(
                 folder(plan).resolve(RESULT),
                 Json.mapper().writeValueAsString(new RunRecord(VERSION, time.instant(), done))
                         + "\n");
     }
 
-    private Path folder(PlanFile plan) {
+    private Path folder(SavedPlan plan) {
         return directory.resolve(PlanFormat.id(plan));
     }
 }

@@ -9,9 +9,9 @@ import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
@@ -46,7 +46,7 @@ final class Consequences {
     private Consequences() {}
 
     static List<Consequence> of(
-            ChangeRequest request, ClusterImage image, PlanningContext context, Messages messages) {
+            Plannable request, ClusterImage image, PlanningContext context, Messages messages) {
         return list(
                 ReviewedPlans.of(request, withoutUsage(image), context),
                 request,
@@ -57,7 +57,7 @@ final class Consequences {
 
     /// Returns whether a file holds the write of a configuration without its effect on instances,
     /// as earlier releases saved it.
-    static boolean areOfPlainWrite(PlanFile file, ClusterImage image, PlanningContext context) {
+    static boolean areOfPlainWrite(SavedPlan file, ClusterImage image, PlanningContext context) {
         if (!(file.request() instanceof ConfigChange change)) {
             return false;
         }
@@ -68,7 +68,7 @@ final class Consequences {
 
     private static List<Consequence> list(
             PlannedChange plan,
-            ChangeRequest request,
+            Plannable request,
             ClusterImage image,
             PlanningContext context,
             Messages messages) {
@@ -148,7 +148,7 @@ final class Consequences {
         return place.startsWith(PROBABLY + "[") ? PROBABLY : place;
     }
 
-    private static Stream<Instance> subjects(ChangeRequest request, ClusterImage image) {
+    private static Stream<Instance> subjects(Plannable request, ClusterImage image) {
         return request.subject().all().stream()
                 .filter(Entity.Instance.class::isInstance)
                 .flatMap(
@@ -158,7 +158,7 @@ final class Consequences {
     /// Returns an instance's creation time and, for a restart, its last start time, so that a saved
     /// plan does not match a recreated or already restarted instance.
     private static List<Consequence> identity(
-            ChangeRequest request, Instance instance, Messages messages) {
+            Plannable request, Instance instance, Messages messages) {
         var created = moment("planfile.fact.created", instance, instance.createdAt(), messages);
         return request instanceof InstanceRequest.ChangePower change
                         && change.power() == PowerChange.Power.RESTART

@@ -27,7 +27,7 @@ public final class PlanApplication {
     private static final Logger LOG = LoggerFactory.getLogger(PlanApplication.class);
     private static final int MOST_DIFFERENCES = 20;
 
-    private final PlanFile file;
+    private final SavedPlan file;
     private final AppliedPlans applied;
     private final boolean again;
     private final Optional<Remark> earlier;
@@ -39,15 +39,24 @@ public final class PlanApplication {
     /// Reads whether the file was run before; blocks.
     ///
     /// @param again whether to run it even so
-    public PlanApplication(PlanFile file, AppliedPlans applied, boolean again) {
+    public PlanApplication(SavedPlan file, AppliedPlans applied, boolean again) {
         this.file = file;
         this.applied = applied;
         this.again = again;
         this.earlier = again ? Optional.empty() : applied.of(file).map(PlanApplication::remark);
     }
 
-    public PlanFile file() {
+    public PlanApplication(PlanFile file, AppliedPlans applied, boolean again) {
+        this((SavedPlan) file, applied, again);
+    }
+
+    public SavedPlan saved() {
         return file;
+    }
+
+    /// Returns [#saved], which must be of format 1.
+    public PlanFile file() {
+        return (PlanFile) file;
     }
 
     /// Computes the plan again, without asking a server.

@@ -2,14 +2,12 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
 
-/// A saved plan.
+/// A saved plan of format 1.
 ///
 /// @param title as it was shown when the plan was saved
 public record PlanFile(
@@ -17,7 +15,8 @@ public record PlanFile(
         Instant savedAt,
         PlannedCluster cluster,
         ChangeRequest request,
-        List<Consequence> consequences) {
+        List<Consequence> consequences)
+        implements SavedPlan {
     public PlanFile {
         consequences = List.copyOf(consequences);
     }
@@ -33,33 +32,7 @@ public record PlanFile(
             PlannedCluster cluster,
             Messages messages)
             throws PlanFileException {
-        var secret = RequestSecrets.find(request);
-        if (secret.isPresent()) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
-        }
-        var plan = ReviewedPlans.of(request, image, context);
-        if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
-            throw new PlanFileException(
-                    Phrase.of(
-                            plan.obstacles().isEmpty()
-                                    ? "planfile.unsaved.empty"
-                                    : "planfile.unsaved.obstacle"));
-        }
-        return new PlanFile(
-                plan.sheet(messages).title(),
-                messages.moments().now(),
-                cluster,
-                request,
-                Consequences.of(request, image, context, messages));
-    }
-
-    /// Returns a name for the file, such as `member-evacuate-m2.yaml`.
-    public String suggestedName() {
-        var subjects = request.subject().all();
-        var name =
-                RequestMapping.typeName(ChangeRequest.class, request.getClass())
-                        + (subjects.size() == 1 ? "-" + subjects.getFirst().name() : "");
-        return name.replaceAll("[^\\p{L}\\p{N}_]+", "-").replaceFirst("-$", "") + ".yaml";
+        return (PlanFile) SavedPlan.of(request, image, context, cluster, messages);
     }
 
     /// One effect or warning of a plan, saved so that it can be compared when the file is applied.

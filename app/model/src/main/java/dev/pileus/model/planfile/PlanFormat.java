@@ -8,6 +8,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -18,8 +19,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -27,7 +30,10 @@ import java.util.TreeMap;
 /// Writes and reads plan files. A checksum of the values detects edits and truncation, and ignores
 /// line ends, comments, quoting and the order of keys. It is not a signature.
 public final class PlanFormat {
-    private static final int VERSION = 1;
+    /// The content of each format, from version 1 on.
+    private static final List<Class<? extends SavedPlan>> FORMATS =
+            List.of(PlanFile.class, Version2.class);
+
     private static final String VERSION_KEY = "pileus_plan";
     private static final String PLAN_KEY = "plan";
     private static final String CHECKSUM_KEY = "checksum";
@@ -36,8 +42,20 @@ public final class PlanFormat {
 
     private PlanFormat() {}
 
-    /// Writes a plan file atomically, readable only by its owner.
+    record Version2(
+            String title,
+            Instant savedAt,
+            PlannedCluster cluster,
+            ResourceRequest request,
+            List<PlanFile.Consequence> consequences)
+            implements SavedPlan {}
+
     public static void save(PlanFile plan, Path file) throws PlanFileException {
+        save((SavedPlan) plan, file);
+    }
+
+    /// Writes a plan file atomically, readable only by its owner.
+    public static void save(SavedPlan plan, Path file) throws PlanFileException {
         var text = text(plan);
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -57,13 +75,17 @@ public final class PlanFormat {
         }
     }
 
+    public static String text(PlanFile plan) throws PlanFileException {
+        return text((SavedPlan) plan);
+    }
+
     /// Serialises a plan to the YAML text of a plan file, with its checksum.
     ///
     /// @throws PlanFileException if the text exceeds the size limit for loading a plan file
-    public static String text(PlanFile plan) throws PlanFileException {
+    public static String text(SavedPlan plan) throws PlanFileException {
         var document = new LinkedHashMap<String, Object>();
-        document.put(VERSION_KEY, VERSION);
-        document.put(PLAN_KEY, Objects.requireNonNull(RequestMapping.write(plan, PlanFile.class)));
+        document.put(VERSION_KEY, FORMATS.indexOf(plan.getClass()) + 1);
+        document.put(PLAN_KEY, Objects.requireNonNull(RequestMapping.write(plan, plan.getClass())));
         var body = YamlWriter.write(document);
         try {
             var text =
@@ -79,10 +101,19 @@ public final class PlanFormat {
     }
 
     /// Reads and verifies a plan file; stops reading soon after the size limit for plans.
+    public static SavedPlan open(Path file) throws PlanFileException {
+        return read(file, FORMATS.size());
+    }
+
+    /// Reads a file as [#open] does, but refuses every format after the first.
     public static PlanFile load(Path file) throws PlanFileException {
+        return (PlanFile) read(file, 1);
+    }
+
+    private static SavedPlan read(Path file, int newest) throws PlanFileException {
         var name = file.toString();
         try (var input = Files.newInputStream(file)) {
-            return plan(name, YamlReader.read(input));
+            return plan(name, YamlReader.read(input), newest);
         } catch (YamlException malformed) {
             var fault = YamlDocument.words(malformed.fault(), malformed.path());
             throw new PlanFileException(
@@ -102,7 +133,8 @@ public final class PlanFormat {
         }
     }
 
-    private static PlanFile plan(String name, YamlNode document) throws PlanFileException {
+    private static SavedPlan plan(String name, YamlNode document, int newest)
+            throws PlanFileException {
         var version =
                 document.isMap() && document.get(VERSION_KEY).isScalar()
                         ? document.get(VERSION_KEY).text()
@@ -110,8 +142,8 @@ public final class PlanFormat {
         if (!version.matches("[1-9]\\d*")) {
             throw new PlanFileException(Phrase.of("planfile.notAPlan", name));
         }
-        if (!version.equals(String.valueOf(VERSION))) {
-            throw new PlanFileException(Phrase.of("planfile.newer", name, version, VERSION));
+        if (version.length() > 9 || Integer.parseInt(version) > newest) {
+            throw new PlanFileException(Phrase.of("planfile.newer", name, version, newest));
         }
         var written = document.get(CHECKSUM_KEY).text();
         var computed = checksum(document);
@@ -124,7 +156,11 @@ public final class PlanFormat {
                             name));
         }
         try {
-            var plan = (PlanFile) RequestMapping.read(document.get(PLAN_KEY), PlanFile.class);
+            var plan =
+                    (SavedPlan)
+                            RequestMapping.read(
+                                    document.get(PLAN_KEY),
+                                    FORMATS.get(Integer.parseInt(version) - 1));
             var _ = plan.request().subject(); // throws for an empty selection
             return plan;
         } catch (RequestMapping.UnknownNameException unknown) {
@@ -138,7 +174,7 @@ public final class PlanFormat {
 
     /// Returns a hash that identifies a plan in all copies of its file, and stays the same in later
     /// releases.
-    static String id(PlanFile plan) {
+    static String id(SavedPlan plan) {
         var type = RequestMapping.typeName(ChangeRequest.class, plan.request().getClass());
         return sha256(
                 String.join(

@@ -9,6 +9,7 @@ import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.request.VolumeRequest;
@@ -35,6 +36,11 @@ public record PlanInputs(
     ///
     /// @throws ClientException if the volumes that the request changes cannot be read
     public PlanningContext contextFor(ChangeRequest request, ClusterImage image) {
+        return contextFor((Plannable) request, image);
+    }
+
+    /// Returns the same for a request of any kind.
+    public PlanningContext contextFor(Plannable request, ClusterImage image) {
         var context =
                 PlanningContext.of(remote)
                         .withImageSources(book.connections(), connector)

@@ -3,6 +3,8 @@ package dev.pileus.model.planfile;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -34,7 +36,7 @@ public record ReopenedPlan(
                         Tone.NEUTRAL,
                         Phrase.of(
                                 "planfile.opened",
-                                new Phrase.FullMoment(application.file().savedAt())));
+                                new Phrase.FullMoment(application.saved().savedAt())));
         return new PlanSheet(
                 sheet.title(),
                 sheet.subtitle(),

@@ -1,6 +1,9 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.store.Subject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts requests to and from YAML by their declared types, so that a new request needs no code
 /// here. A record is a map of its components; a case of a sealed type is a map with one key, its
-/// name. Only the permitted subclasses are ever created.
+/// name. Only the permitted subclasses and the types of registered kinds are ever created.
 final class RequestMapping {
     private static final Map<Class<?>, Function<YamlNode, Object>> SCALARS =
             Map.of(
@@ -69,6 +72,11 @@ final class RequestMapping {
                 yield map;
             }
             case Enum<?> constant -> name(constant);
+            case Record part when isOpen(raw) -> {
+                var kind = kinds().filter(one -> typeOf(one, raw).isInstance(part)).findFirst();
+                yield Collections.singletonMap(
+                        kind.orElseThrow().id(), write(part, part.getClass()));
+            }
             case Record part when raw.isSealed() ->
                     Collections.singletonMap(
                             typeName(raw, part.getClass()), write(part, part.getClass()));
@@ -112,11 +120,28 @@ final class RequestMapping {
             return named(
                     node.text(), Stream.of(raw.getEnumConstants()), one -> name((Enum<?>) one));
         }
+        if (isOpen(raw)) {
+            var id = String.join(", ", node.entries().keySet());
+            return read(node.get(id), typeOf(named(id, kinds(), ResourceKind.Descriptor::id), raw));
+        }
         if (raw.isSealed()) {
             var name = String.join(", ", node.entries().keySet());
             return read(node.get(name), named(name, cases(raw), one -> typeName(raw, one)));
         }
         return raw.isRecord() ? record(node, raw) : scalar(raw).apply(node);
+    }
+
+    /// Returns whether a type stands for the subject or the writable part of any registered kind.
+    private static boolean isOpen(Class<?> type) {
+        return type == Subject.class || type == Record.class;
+    }
+
+    private static Stream<ResourceKind.Descriptor<?, ?>> kinds() {
+        return ResourceKinds.COLLECTIONS.stream().map(ResourceKind::descriptor);
+    }
+
+    private static Class<?> typeOf(ResourceKind.Descriptor<?, ?> kind, Class<?> open) {
+        return open == Subject.class ? kind.subject() : kind.writable();
     }
 
     private static Object record(YamlNode node, Class<?> type) {

@@ -1,13 +1,10 @@
 package dev.pileus.model.request;
 
-import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.request.internal.OwnWorkGuard;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 
 /// A change that the user requests. It holds only names and values, so it can be planned again
 /// whenever the cluster's state changes.
-public sealed interface ChangeRequest
+public sealed interface ChangeRequest extends Plannable
         permits AccessRequest,
                 ArchiveRequest,
                 ClusterRequest,
@@ -21,35 +18,6 @@ public sealed interface ChangeRequest
                 SettingsRequest,
                 VolumeRequest,
                 WarningRequest {
-    /// Returns the entity that the request changes or creates.
+    @Override
     Entity subject();
-
-    /// Computes the plan to show and run, without asking a server. It has an obstacle if the
-    /// request needs an administrator and the console's certificate is restricted, or if it
-    /// conflicts with a rolling maintenance or a repair.
-    default PlannedChange plan(ClusterImage image, PlanningContext context) {
-        var draft = draft(image, context);
-        if (needsAdministrator() && image.isRestricted()) {
-            return RefusedPlan.restricted(draft);
-        }
-        return OwnWorkGuard.refusal(this, image)
-                .<PlannedChange>map(why -> new RefusedPlan(draft, why, false))
-                .orElse(draft);
-    }
-
-    /// Computes the plan without the obstacles that [#plan] adds. For previews only; run the result
-    /// of [#plan].
-    PlannedChange draft(ClusterImage image, PlanningContext context);
-
-    /// Returns whether servers always refuse the request to a client that is restricted to
-    /// projects.
-    default boolean needsAdministrator() {
-        return false;
-    }
-
-    /// Returns whether a new plan after a failure holds only what is left to do. Otherwise a retry
-    /// must run the first plan again and skip its completed steps.
-    default boolean plansRemainder() {
-        return false;
-    }
 }

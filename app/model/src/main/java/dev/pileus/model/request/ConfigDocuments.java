@@ -6,9 +6,11 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.members.RoleGuard;
+import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -90,16 +92,27 @@ public final class ConfigDocuments {
                 });
     }
 
-    private interface RequestFactory<S, U> {
-        ConfigChange create(S subject, U update, String etag);
+    /// Returns the same as [#of] for a subject of any kind.
+    public static Optional<YamlDocument<?>> ofSubject(
+            Subject subject, ServerApi server, Consumer<Plannable> send) {
+        return subject instanceof Entity entity
+                ? of(entity, server, send::accept)
+                : ResourceKinds.of(subject)
+                        .map(kind ->
+                                document(kind, subject, server, ResourceRequest.Edit::new, send));
     }
 
-    private static <S extends Entity, U extends Record> YamlDocument<U> document(
+    private interface RequestFactory<S, U, R> {
+        R create(S subject, U update, String etag);
+    }
+
+    private static <S extends Subject, U extends Record, R> YamlDocument<U> document(
             ResourceKind<S, ?, U> kind,
-            S subject,
+            Subject any,
             ServerApi server,
-            RequestFactory<S, U> request,
-            Consumer<ConfigChange> send) {
+            RequestFactory<? super S, ? super U, R> request,
+            Consumer<R> send) {
+        var subject = kind.descriptor().subject().cast(any);
         return new YamlDocument<>(
                 kind.descriptor().writable(),
                 () -> kind.read(server, subject),

@@ -4,7 +4,6 @@ import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.ProfileOrProject;
-import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -32,7 +31,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
 
         @Override
         public boolean needsAdministrator() {
-            return isOfCluster(subject());
+            return ResourceKinds.isClusterWide(subject());
         }
     }
 
@@ -98,11 +97,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
 
         @Override
         public boolean needsAdministrator() {
-            return entities.stream().anyMatch(DefinitionChange::isOfCluster);
+            return entities.stream().anyMatch(ResourceKinds::isClusterWide);
         }
-    }
-
-    private static boolean isOfCluster(Entity entity) {
-        return ResourceKinds.of(entity).filter(ResourceKind::isClusterWide).isPresent();
     }
 }

@@ -182,6 +182,11 @@ public final class Capabilities {
         }
     }
 
+    /// Returns whether the server has the collection that an API extension introduced.
+    public boolean hasCollection(String extension) {
+        return server.has(extension);
+    }
+
     /// Returns whether images name the members that store them.
     public boolean tellsImageLocations() {
         return server.has("image_locations");

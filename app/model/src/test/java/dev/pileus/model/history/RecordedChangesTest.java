@@ -5,6 +5,7 @@ import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.resource.internal.SampleKind;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.UnreadPart;
@@ -54,6 +55,21 @@ class RecordedChangesTest {
                         "Changed profile default: limits.memory 2GiB → 4GiB @ci-deploy",
                         "Changed instance web: boot.autostart not set → true"
                                 + " · limits.cpu 1 → not set @laptop-ops");
+    }
+
+    @Test
+    void recordsARegisteredKindWithItsProject() throws Exception {
+        bench.observed = image -> SampleKind.listed(image, "old");
+        bench.show();
+        bench.event("network-sample-updated", SampleKind.LIST + "/web?project=shop", DEPLOY);
+        bench.observed = image -> SampleKind.listed(image, "new");
+        bench.show();
+
+        assertThat(bench.lines())
+                .singleElement()
+                .asString()
+                .contains("br0/web", "old → new @ci-deploy");
+        assertThat(bench.entries().getFirst().subject().project()).isEqualTo("shop");
     }
 
     @Test

@@ -50,6 +50,7 @@ final class RecordingBench implements AutoCloseable {
     String fingerprint = "c".repeat(64);
     String secondStatus = "Online";
     UnaryOperator<MemberImage> second = member -> member;
+    UnaryOperator<ClusterImage> observed = image -> image;
     Optional<RunProgress> run = Optional.empty();
     List<String> secondGroups = List.of("default");
 
@@ -74,7 +75,7 @@ final class RecordingBench implements AutoCloseable {
         var image =
                 run.map(one -> MarkedImages.locked(image(), one.config())).orElseGet(this::image);
         for (var recorder : recorders) {
-            recorder.see(image);
+            recorder.see(observed.apply(image));
             recorder.flush();
         }
     }

@@ -10,11 +10,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.GroupRequest;
 import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.resource.internal.SampleKind;
 import dev.pileus.model.settings.SettingChange;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +51,34 @@ class PlanFormatTest {
 
         assertThat(file).hasFileName("member-evacuate-m2.yaml");
         assertThat(PlanFormat.load(file)).isEqualTo(plan);
+    }
+
+    @Test
+    void savesTheRequestOfARegisteredKindInFormat2() throws Exception {
+        var image = SampleKind.listed(image(scene().extension("sample")), "old");
+        var request =
+                new ResourceRequest.Edit(SampleKind.WEB, new ConfigUpdate("new", Map.of()), "e1");
+        var saved =
+                SavedPlan.of(
+                        request, image, SamplePlans.CONTEXT, plan.cluster(), SamplePlans.ENGLISH);
+        var file = folder.resolve(saved.suggestedName());
+        PlanFormat.save(saved, file);
+
+        assertThat(file).hasFileName("resource-edit-web.yaml").content().contains("pileus_plan: 2");
+        assertThat(PlanFormat.open(file)).isEqualTo(saved);
+        assertThat(refusal(() -> PlanFormat.load(file))).contains("format 2;");
+        var application =
+                new PlanApplication(saved, new AppliedPlans(folder, SamplePlans.CLOCK), false);
+        assertThat(application.plan(image, SamplePlans.CONTEXT, SamplePlans.ENGLISH).obstacles())
+                .isEmpty();
+        assertThat(
+                        application
+                                .plan(
+                                        SampleKind.listed(image, "theirs"),
+                                        SamplePlans.CONTEXT,
+                                        SamplePlans.ENGLISH)
+                                .objections())
+                .hasSize(1);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -88,17 +89,22 @@ public record SharedEdit(
     /// @param etag of the version that was edited; may be empty
     public static <S extends Subject, T, U extends Record> Optional<SharedEdit> of(
             SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
+        return Optional.of(plan(kind, subject, update, etag, image))
+                .filter(plan -> !plan.users.isEmpty() || !plan.doubts.isEmpty());
+    }
+
+    /// Plans the replacement of a configuration, whether or not instances use it.
+    public static <S extends Subject, T, U extends Record> SharedEdit plan(
+            SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
         var wanted = kind.toFields(update);
-        var before = kind.find(subject, image.definitions()).map(kind::fields).orElse(wanted);
-        var plan =
-                of(
-                        new SharedWrite<>(
-                                kind,
-                                subject,
-                                before.changesTo(wanted),
-                                Optional.of(new Versioned<>(before, etag))),
-                        image);
-        return plan.users.isEmpty() && plan.doubts.isEmpty() ? Optional.empty() : Optional.of(plan);
+        var before = kind.find(subject, image).map(kind::fields).orElse(wanted);
+        return of(
+                new SharedWrite<>(
+                        kind,
+                        subject,
+                        before.changesTo(wanted),
+                        Optional.of(new Versioned<>(before, etag))),
+                image);
     }
 
     private static <S extends Subject, T> SharedEdit of(
@@ -118,7 +124,7 @@ public record SharedEdit(
                                                 NaturalOrder.IGNORING_CASE))
                         .toList();
         var obstacle =
-                kind.find(subject, image.definitions())
+                kind.find(subject, image)
                         .map(kind::fields)
                         .map(write::conflict)
                         .orElseGet(() ->
@@ -138,6 +144,7 @@ public record SharedEdit(
         }
         Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);
         write.kind().parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
+        write.kind().doubt(image).filter(one -> !doubts.contains(one)).ifPresent(doubts::add);
         // A server may list the instances of an unreachable member without their devices.
         var unread =
                 image.instances().stream()

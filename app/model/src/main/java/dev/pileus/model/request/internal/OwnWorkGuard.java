@@ -1,12 +1,12 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -18,12 +18,13 @@ public final class OwnWorkGuard {
     private OwnWorkGuard() {}
 
     /// Returns the obstacle of a request; empty if it has no such conflict.
-    public static Optional<Remark> refusal(ChangeRequest request, ClusterImage image) {
+    public static Optional<Remark> refusal(Plannable request, ClusterImage image) {
         var work = OwnWork.of(image);
         return switch (request) {
             case MemberRequest.Remove(var name) ->
                     image.member(name).flatMap(member -> removal(member, work, image));
-            case MemberRequest _ -> first(request.subject().all().stream().map(Entity::name), work);
+            case MemberRequest _ ->
+                    first(request.subject().all().stream().map(Subject::name), work);
             case InstanceRequest.Create create when !create.target().isEmpty() ->
                     work.refusal(create.target());
             case InstanceRequest.Move move ->

@@ -2,8 +2,8 @@ package dev.pileus.model.request.internal;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
@@ -11,12 +11,11 @@ import java.util.Optional;
 
 /// Plans requests for the review by a user. The edit of a profile, network or pool that instances
 /// use becomes a [SharedEdit], which needs consent; programs get the plain write from
-/// [ChangeRequest#plan].
+/// [Plannable#plan].
 public final class ReviewedPlans {
     private ReviewedPlans() {}
 
-    public static PlannedChange of(
-            ChangeRequest request, ClusterImage image, PlanningContext context) {
+    public static PlannedChange of(Plannable request, ClusterImage image, PlanningContext context) {
         var plain = request.plan(image, context);
         return request instanceof ConfigChange change && plain.obstacles().isEmpty()
                 ? shared(change, image).map(PlannedChange.class::cast).orElse(plain)

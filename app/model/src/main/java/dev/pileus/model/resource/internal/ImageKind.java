@@ -4,8 +4,8 @@ import dev.pileus.api.Image;
 import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// An image, which can be deleted while instances made from it exist.
-public final class ImageKind implements ResourceKind<Entity.Image, Image, ImageUpdate> {
+public final class ImageKind implements DefinitionKind<Entity.Image, Image, ImageUpdate> {
     ImageKind() {}
 
     @Override
@@ -44,8 +44,8 @@ public final class ImageKind implements ResourceKind<Entity.Image, Image, ImageU
     }
 
     @Override
-    public List<Image> list(ClusterSource source) {
-        return source.images();
+    public List<Image> list(ServerApi server) {
+        return new ClientSource(server).images();
     }
 
     @Override

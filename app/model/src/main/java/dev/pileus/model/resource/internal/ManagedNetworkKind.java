@@ -6,9 +6,10 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -19,7 +20,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// A network, and what its edit does to instances.
-public final class ManagedNetworkKind implements SharedKind<Entity.Network, Network, ConfigUpdate> {
+public final class ManagedNetworkKind
+        implements DefinitionKind<Entity.Network, Network, ConfigUpdate>,
+                SharedKind<Entity.Network, Network, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile("user\\..*|dns\\.(domain|search|zone\\..*)|ipv[46]\\.dhcp\\.expiry");
 
@@ -53,8 +56,8 @@ public final class ManagedNetworkKind implements SharedKind<Entity.Network, Netw
     }
 
     @Override
-    public List<Network> list(ClusterSource source) {
-        return source.networks();
+    public List<Network> list(ServerApi server) {
+        return new ClientSource(server).networks();
     }
 
     @Override

@@ -8,9 +8,10 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.resource.internal.SharedConfig.Field;
 import dev.pileus.model.resource.internal.SharedConfig.Section;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
@@ -21,7 +22,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// A profile, and what its edit does to instances.
-public final class ProfileKind implements SharedKind<Entity.Profile, Profile, ProfileUpdate> {
+public final class ProfileKind
+        implements DefinitionKind<Entity.Profile, Profile, ProfileUpdate>,
+                SharedKind<Entity.Profile, Profile, ProfileUpdate> {
     /// Matches the device keys that servers change without detaching the device.
     private static final Pattern LIVE = Pattern.compile("(limits|user)\\..*|size(\\.state)?");
 
@@ -55,8 +58,8 @@ public final class ProfileKind implements SharedKind<Entity.Profile, Profile, Pr
     }
 
     @Override
-    public List<Profile> list(ClusterSource source) {
-        return source.profiles();
+    public List<Profile> list(ServerApi server) {
+        return new ClientSource(server).profiles();
     }
 
     @Override

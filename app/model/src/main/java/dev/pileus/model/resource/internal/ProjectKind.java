@@ -4,8 +4,8 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A project.
-public final class ProjectKind implements ResourceKind<Entity.Project, Project, ConfigUpdate> {
+public final class ProjectKind implements DefinitionKind<Entity.Project, Project, ConfigUpdate> {
     ProjectKind() {}
 
     @Override
@@ -45,8 +45,8 @@ public final class ProjectKind implements ResourceKind<Entity.Project, Project, 
     }
 
     @Override
-    public List<Project> list(ClusterSource source) {
-        return source.projects();
+    public List<Project> list(ServerApi server) {
+        return new ClientSource(server).projects();
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.pileus.model.resource.internal;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.ClusterSource;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Declares how one kind of resource is listed, read, changed and used. Each kind has one instance,
-/// in [ResourceKinds]. Methods that take a server or a source block.
+/// in [ResourceKinds]. Methods that take a server block.
 ///
 /// @param <S> identifies one resource; that of a nested resource also names its parent
 /// @param <T> the resource as the server reports it
@@ -20,8 +22,9 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
     /// The constants of a kind.
     ///
     /// @param id completes message keys, which plan files store, so it never changes
-    /// @param collection the path below `/1.0/`
+    /// @param collection the path below `/1.0/`, with `*` for the name of a parent
     /// @param command the stock client's subcommand
+    /// @param part is read together with this kind, on the same events
     /// @param feature the key that gives a project its own resources; empty for a cluster-wide kind
     record Descriptor<S, U>(
             Class<S> subject,
@@ -39,10 +42,24 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
     U writable(T resource);
 
     /// Returns the cached resources of all projects.
-    List<T> in(ClusterDefinitions definitions);
+    List<T> in(ClusterImage image);
+
+    /// Returns why [#in] may be incomplete or outdated; empty if it is current.
+    default Optional<Doubt> doubt(ClusterImage image) {
+        return Doubt.about(image, descriptor().part());
+    }
+
+    default boolean isSupported(ClusterImage image) {
+        return true;
+    }
+
+    /// Returns a stock command for one resource, such as that with the verb `delete`.
+    default String command(String verb, S subject, StockCommands commands) {
+        return commands.of(descriptor().command() + " " + verb, subject.name(), subject.project());
+    }
 
     /// Reads the resources of all projects.
-    List<T> list(ClusterSource source);
+    List<T> list(ServerApi server);
 
     Versioned<T> get(ServerApi server, S subject);
 
@@ -72,8 +89,8 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
                 || subject.project().equals(definitions.home(project, descriptor().feature()));
     }
 
-    default Optional<T> find(Subject subject, ClusterDefinitions definitions) {
-        return in(definitions).stream().filter(one -> subject(one).equals(subject)).findFirst();
+    default Optional<T> find(Subject subject, ClusterImage image) {
+        return in(image).stream().filter(one -> subject(one).equals(subject)).findFirst();
     }
 
     /// Reads the writable part.

@@ -5,9 +5,10 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterSource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -16,7 +17,8 @@ import java.util.regex.Pattern;
 
 /// A pool, and what its edit does to instances.
 public final class StoragePoolKind
-        implements SharedKind<Entity.StoragePool, StoragePool, ConfigUpdate> {
+        implements DefinitionKind<Entity.StoragePool, StoragePool, ConfigUpdate>,
+                SharedKind<Entity.StoragePool, StoragePool, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile(
                     "(user|volume|rsync)\\..*|size|.*\\.clone_copy|ceph\\.rbd\\.du|zfs\\.export");
@@ -51,8 +53,8 @@ public final class StoragePoolKind
     }
 
     @Override
-    public List<StoragePool> list(ClusterSource source) {
-        return source.pools();
+    public List<StoragePool> list(ServerApi server) {
+        return new ClientSource(server).pools();
     }
 
     @Override

@@ -33,8 +33,8 @@ class ResourceKindsTest {
     }
 
     @Test
-    void everyKindHasAPathInThisTest() {
-        assertThat(paths()).hasSameSizeAs(ResourceKinds.ALL);
+    void everyDefinitionKindHasAPathInThisTest() {
+        assertThat(paths()).hasSize(ResourceKinds.ALL.size() - ResourceKinds.COLLECTIONS.size());
     }
 
     @ParameterizedTest
