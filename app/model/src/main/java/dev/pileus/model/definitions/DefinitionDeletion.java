@@ -4,7 +4,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.internal.ResourceDeletion;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.resource.internal.DefinitionKind;
+import dev.pileus.model.resource.internal.EntityKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -31,7 +31,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
             List<Entity> entities, ClusterDefinitions now, StockCommands commands) {
         var users = new LinkedHashMap<Entity, Integer>();
         for (var entity : entities) {
-            if (ResourceKinds.of(entity).orElse(null) instanceof DefinitionKind<?, ?, ?> kind) {
+            if (ResourceKinds.of(entity).orElse(null) instanceof EntityKind<?, ?, ?> kind) {
                 countUsers(kind, entity, now).ifPresent(count -> users.put(entity, count));
             } else {
                 users.put(entity, 0); // an unknown kind stays in the plan as its obstacle
@@ -44,7 +44,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     }
 
     private static <T> Optional<Integer> countUsers(
-            DefinitionKind<?, T, ?> kind, Entity entity, ClusterDefinitions now) {
+            EntityKind<?, T, ?> kind, Entity entity, ClusterDefinitions now) {
         return kind.in(now).stream()
                 .filter(one -> kind.subject(one).equals(entity))
                 .findFirst()

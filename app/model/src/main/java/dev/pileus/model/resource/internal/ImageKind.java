@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// An image, which can be deleted while instances made from it exist.
-public final class ImageKind implements DefinitionKind<Entity.Image, Image, ImageUpdate> {
+public final class ImageKind implements EntityKind<Entity.Image, Image, ImageUpdate> {
     ImageKind() {}
 
     @Override

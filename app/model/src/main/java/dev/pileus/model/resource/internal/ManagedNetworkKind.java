@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /// A network, and what its edit does to instances.
 public final class ManagedNetworkKind
-        implements DefinitionKind<Entity.Network, Network, ConfigUpdate>,
+        implements EntityKind<Entity.Network, Network, ConfigUpdate>,
                 SharedKind<Entity.Network, Network, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile("user\\..*|dns\\.(domain|search|zone\\..*)|ipv[46]\\.dhcp\\.expiry");

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /// A profile, and what its edit does to instances.
 public final class ProfileKind
-        implements DefinitionKind<Entity.Profile, Profile, ProfileUpdate>,
+        implements EntityKind<Entity.Profile, Profile, ProfileUpdate>,
                 SharedKind<Entity.Profile, Profile, ProfileUpdate> {
     /// Matches the device keys that servers change without detaching the device.
     private static final Pattern LIVE = Pattern.compile("(limits|user)\\..*|size(\\.state)?");

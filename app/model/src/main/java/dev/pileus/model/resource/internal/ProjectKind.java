@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A project.
-public final class ProjectKind implements DefinitionKind<Entity.Project, Project, ConfigUpdate> {
+public final class ProjectKind implements EntityKind<Entity.Project, Project, ConfigUpdate> {
     ProjectKind() {}
 
     @Override

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /// A pool, and what its edit does to instances.
 public final class StoragePoolKind
-        implements DefinitionKind<Entity.StoragePool, StoragePool, ConfigUpdate>,
+        implements EntityKind<Entity.StoragePool, StoragePool, ConfigUpdate>,
                 SharedKind<Entity.StoragePool, StoragePool, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile(

@@ -33,7 +33,7 @@ class ResourceKindsTest {
     }
 
     @Test
-    void everyDefinitionKindHasAPathInThisTest() {
+    void everyEntityKindHasAPathInThisTest() {
         assertThat(paths()).hasSize(ResourceKinds.ALL.size() - ResourceKinds.COLLECTIONS.size());
     }
 

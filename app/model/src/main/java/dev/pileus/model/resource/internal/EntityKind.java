@@ -7,8 +7,7 @@ import java.util.List;
 
 /// A kind whose list is a component of [ClusterDefinitions]. That record is closed, so any further
 /// kind is a [CollectionKind].
-public interface DefinitionKind<S extends Entity, T, U extends Record>
-        extends ResourceKind<S, T, U> {
+public interface EntityKind<S extends Entity, T, U extends Record> extends ResourceKind<S, T, U> {
     List<T> in(ClusterDefinitions definitions);
 
     @Override
