@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class PlanTable {
     private static final int ROWS_SHOWN = 8;
     private static final double HEAD_HEIGHT = 34;
+    private static final int SHORT_NAME = 16;
+    private static final double SHORT_NAME_WIDTH = 170;
 
     private final TableView<PlanSheet.Row> table;
     private final Locale locale;
@@ -59,6 +61,12 @@ final class PlanTable {
             column.setText(sheet.heads().get(i).toUpperCase(locale));
             column.setVisible(!sheet.heads().get(i).isEmpty());
         }
+        // Leaves the width that short names do not need to the actions.
+        boolean narrow =
+                sheet.heads().stream().skip(2).allMatch(String::isEmpty)
+                        && sheet.rows().stream()
+                                .allMatch(row -> row.subject().length() <= SHORT_NAME);
+        table.getColumns().getFirst().setMaxWidth(narrow ? SHORT_NAME_WIDTH : Integer.MAX_VALUE);
         nothing.setText(sheet.nothing());
         table.getItems().setAll(sheet.rows());
         var rows = Math.clamp(sheet.rows().size(), 1, ROWS_SHOWN);
