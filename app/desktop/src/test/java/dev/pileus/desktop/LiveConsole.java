@@ -21,6 +21,7 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -194,12 +195,12 @@ final class LiveConsole extends TestWindow {
     }
 
     /// As if picked from the menu of something, as soon as it is offered there.
-    void act(String action, Entity entity) {
+    void act(String action, Subject entity) {
         awaitShown(action, () -> FxThread.ask(() -> runIfOffered(action, entity)));
         Desktop.settle();
     }
 
-    private boolean runIfOffered(String id, Entity entity) {
+    private boolean runIfOffered(String id, Subject entity) {
         var action =
                 console.shell().actions().offeredFor(entity).stream()
                         .filter(each -> each.id().equals(id))
