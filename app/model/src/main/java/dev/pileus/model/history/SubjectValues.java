@@ -232,7 +232,9 @@ record SubjectValues<T>(
 
     private static Map<String, String> flat(SharedConfig fields) {
         var all = fields.asProfileUpdate();
-        return flat(all.description(), all.config(), all.devices());
+        var values = flat(all.description(), all.config(), all.devices());
+        fields.lists().forEach((name, items) -> values.put(name, String.join("; ", items)));
+        return values;
     }
 
     private static Map<String, String> flat(

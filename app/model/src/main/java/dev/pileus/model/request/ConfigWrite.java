@@ -3,16 +3,14 @@ package dev.pileus.model.request;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.resource.internal.EditableInstance;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.text.Phrase;
-import java.time.Duration;
 import java.util.Set;
 
 /// Sends a [ConfigChange] to the server.
 record ConfigWrite(ConfigChange change) implements StepPlan.Task {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public void run(ServerApi server) {
@@ -22,11 +20,7 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
                 server.members().update(subject.name(), update, etag);
             }
             case ConfigChange.OfInstance(var subject, var update, var etag) ->
-                    OperationWaiter.finish(
-                            server,
-                            server.instances()
-                                    .update(subject.project(), subject.name(), update, etag),
-                            TIMEOUT);
+                    new EditableInstance().update(server, subject, update, etag);
             case ConfigChange.OfPool(var subject, var update, var etag) ->
                     ResourceKinds.POOL.update(server, subject, update, etag);
             case ConfigChange.OfNetwork(var subject, var update, var etag) ->

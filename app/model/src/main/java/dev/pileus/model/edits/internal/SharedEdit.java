@@ -1,7 +1,5 @@
 package dev.pileus.model.edits.internal;
 
-import dev.pileus.api.Project;
-import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -12,17 +10,17 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.resource.internal.Editable;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
-import dev.pileus.model.resource.internal.SharedKind;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
@@ -31,6 +29,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,18 +83,29 @@ public record SharedEdit(
         }
     }
 
-    /// Plans the replacement of a configuration; empty if it is known that no instance uses it.
+    /// Plans the replacement of a configuration; empty if it needs no review, since it attaches
+    /// nothing and is known to reach no instance other than the edited one.
     ///
     /// @param etag of the version that was edited; may be empty
     public static <S extends Subject, T, U extends Record> Optional<SharedEdit> of(
-            SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
+            Editable<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
         return Optional.of(plan(kind, subject, update, etag, image))
-                .filter(plan -> !plan.users.isEmpty() || !plan.doubts.isEmpty());
+                .filter(plan -> plan.needsReview(image));
+    }
+
+    private boolean needsReview(ClusterImage image) {
+        boolean reaches =
+                subject() instanceof Entity.Instance
+                        ? users.stream().anyMatch(User::isDisrupted)
+                        : !users.isEmpty();
+        return reaches
+                || !doubts.isEmpty()
+                || !new AttachmentEffects(write.changes(), image).concerned().isEmpty();
     }
 
     /// Plans the replacement of a configuration, whether or not instances use it.
     public static <S extends Subject, T, U extends Record> SharedEdit plan(
-            SharedKind<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
+            Editable<S, T, U> kind, S subject, U update, String etag, ClusterImage image) {
         var wanted = kind.toFields(update);
         var before = kind.find(subject, image).map(kind::fields).orElse(wanted);
         return of(
@@ -111,12 +121,23 @@ public record SharedEdit(
             SharedWrite<S, T, ?> write, ClusterImage image) {
         var kind = write.kind();
         var subject = write.subject();
+        var attachments = new AttachmentEffects(write.changes(), image);
+        var forecast = attachments.forecast(kind, subject);
+        var others = attachments.unexplained();
+        var doubts = new LinkedHashSet<>(kind.doubts(subject, image));
+        attachments.concerned().forEach(one -> one.doubt(image).ifPresent(doubts::add));
         var users =
                 kind.users(subject, image).stream()
                         .map(one ->
                                 new User(
                                         InstanceKey.of(one),
-                                        kind.impacts(subject, one, write.changes(), image)))
+                                        Stream.concat(
+                                                        kind
+                                                                .impacts(
+                                                                        subject, one, others, image)
+                                                                .stream(),
+                                                        forecast.apply(one).stream())
+                                                .toList()))
                         .sorted(
                                 Comparator.comparing((User user) -> !user.isDisrupted())
                                         .thenComparing(
@@ -132,31 +153,8 @@ public record SharedEdit(
         return new SharedEdit(
                 write,
                 users,
-                doubts(write, image),
+                List.copyOf(doubts),
                 obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
-    }
-
-    private static List<Doubt> doubts(SharedWrite<?, ?, ?> write, ClusterImage image) {
-        var doubts = new ArrayList<Doubt>();
-        // Only the resources of the default project have users in other projects.
-        if (image.isRestricted() && write.subject().project().equals(Project.DEFAULT)) {
-            doubts.add(new Doubt.Restricted());
-        }
-        Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);
-        write.kind().parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
-        write.kind().doubt(image).filter(one -> !doubts.contains(one)).ifPresent(doubts::add);
-        // A server may list the instances of an unreachable member without their devices.
-        var unread =
-                image.instances().stream()
-                        .filter(one ->
-                                one.statusCode() == StatusCode.ERROR
-                                        && one.expandedDevices().isEmpty())
-                        .map(InstanceKey::of)
-                        .toList();
-        if (!unread.isEmpty()) {
-            doubts.add(new Doubt.InstanceStates(unread));
-        }
-        return doubts;
     }
 
     public Subject subject() {
@@ -200,6 +198,18 @@ public record SharedEdit(
     /// Returns one row for each value that differs, with secrets hidden.
     private static Stream<PlanSheet.Row> differences(
             FieldChange change, Step step, Messages messages) {
+        if (change.is(SharedConfig.Section.LISTS)) {
+            return items(change).stream()
+                    .map(text ->
+                            new PlanSheet.Row(
+                                    step,
+                                    change.field().name(),
+                                    messages.text(text),
+                                    "",
+                                    "",
+                                    "",
+                                    Tone.OK));
+        }
         return change.keys().stream()
                 .map(key -> {
                     var name = change.field().name() + (key.isEmpty() ? "" : "." + key);
@@ -211,6 +221,24 @@ public record SharedEdit(
                     return new PlanSheet.Row(
                             step, name, messages.text(values), "", "", "", Tone.OK);
                 });
+    }
+
+    /// Returns the items that a list loses and gains, or else its new order.
+    private static List<Phrase> items(FieldChange change) {
+        var before = SharedConfig.items(change.before());
+        var after = SharedConfig.items(change.after());
+        var lines =
+                Stream.concat(
+                                before.stream()
+                                        .filter(one -> !after.contains(one))
+                                        .map(one -> Phrase.of("config.list.removed", one)),
+                                after.stream()
+                                        .filter(one -> !before.contains(one))
+                                        .map(one -> Phrase.of("config.list.added", one)))
+                        .toList();
+        return lines.isEmpty()
+                ? List.of(Phrase.of("config.list.order", String.join("; ", after)))
+                : lines;
     }
 
     private static Phrase shown(String key, String value) {

@@ -3,9 +3,9 @@ package dev.pileus.model.edits.internal;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.resource.internal.Editable;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
-import dev.pileus.model.resource.internal.SharedKind;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param base the version that an edit replaces as a whole; empty for an undo, which needs only
 ///   its own fields to be untouched
 public record SharedWrite<S extends Subject, T, U extends Record>(
-        SharedKind<S, T, U> kind,
+        Editable<S, T, U> kind,
         S subject,
         List<FieldChange> changes,
         Optional<Versioned<SharedConfig>> base)
@@ -42,7 +42,7 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
 
     /// Reads the stored configuration; blocks.
     SharedConfig read(ServerApi server) {
-        return kind.toFields(kind.read(server, subject).value());
+        return kind.fields(kind.get(server, subject).value());
     }
 
     /// Compares both parts: the ETag tells what the user has edited, and the value what the plan

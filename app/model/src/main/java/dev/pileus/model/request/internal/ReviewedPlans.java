@@ -5,6 +5,7 @@ import dev.pileus.model.edits.internal.SharedEdit;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.resource.internal.EditableInstance;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
@@ -30,6 +31,8 @@ public final class ReviewedPlans {
                     SharedEdit.of(ResourceKinds.NETWORK, subject, update, etag, image);
             case ConfigChange.OfPool(var subject, var update, var etag) ->
                     SharedEdit.of(ResourceKinds.POOL, subject, update, etag, image);
+            case ConfigChange.OfInstance(var subject, var update, var etag) ->
+                    SharedEdit.of(new EditableInstance(), subject, update, etag, image);
             default -> Optional.empty();
         };
     }

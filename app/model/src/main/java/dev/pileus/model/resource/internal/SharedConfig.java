@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The writable part of a resource that instances share, in one form for all kinds.
 ///
-/// @param fields the keys of each device; any other field has its value under the empty key
+/// @param fields the keys of each device, and the items of each list by their position from 1; any
+///   other field has its value under the empty key
 public record SharedConfig(Map<Field, Map<String, String>> fields) {
     private static final Field DESCRIPTION = new Field(Section.DESCRIPTION, "description");
 
@@ -24,6 +26,8 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
     public enum Section {
         DEVICES,
         CONFIG,
+        /// Any other top-level key, whose list is compared and merged as a whole.
+        LISTS,
         DESCRIPTION
     }
 
@@ -75,7 +79,32 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
         return new SharedConfig(changed);
     }
 
-    ConfigUpdate asConfigUpdate() {
+    /// Returns a copy with a further top-level list.
+    public SharedConfig withList(String name, List<String> items) {
+        var value =
+                IntStream.range(0, items.size())
+                        .boxed()
+                        .collect(Collectors.toMap(index -> String.valueOf(index + 1), items::get));
+        return with(List.of(new FieldChange(new Field(Section.LISTS, name), Map.of(), value)));
+    }
+
+    public List<String> list(String name) {
+        return lists().getOrDefault(name, List.of());
+    }
+
+    /// Returns the lists that have items, by name.
+    public Map<String, List<String>> lists() {
+        return section(Section.LISTS, SharedConfig::items);
+    }
+
+    /// Returns the items in the value of a list.
+    public static List<String> items(Map<String, String> value) {
+        return IntStream.rangeClosed(1, value.size())
+                .mapToObj(position -> value.getOrDefault(String.valueOf(position), ""))
+                .toList();
+    }
+
+    public ConfigUpdate asConfigUpdate() {
         return new ConfigUpdate(
                 text(get(DESCRIPTION)), section(Section.CONFIG, SharedConfig::text));
     }

@@ -1,10 +1,14 @@
 package dev.pileus.model.resource.internal;
 
-import dev.pileus.api.Instance;
+import dev.pileus.api.Project;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,25 +16,42 @@ import java.util.regex.Pattern;
 
 /// A kind whose configuration reaches the instances that use it. Its edits get a plan that names
 /// those instances, a conflict check and an undo.
-public interface SharedKind<S extends Subject, T, U extends Record> extends ResourceKind<S, T, U> {
-    SharedConfig toFields(U update);
+public interface SharedKind<S extends Subject, T, U extends Record>
+        extends ResourceKind<S, T, U>, Editable<S, T, U> {
+    @Override
+    default Optional<T> find(Subject subject, ClusterImage image) {
+        return ResourceKind.super.find(subject, image);
+    }
 
-    U fromFields(SharedConfig fields);
-
-    List<Instance> users(S subject, ClusterImage image);
-
-    /// Returns what the changes do to one of the [#users]; empty if they do not reach it.
-    List<Impact> impacts(S subject, Instance user, List<FieldChange> changes, ClusterImage image);
+    @Override
+    default List<Doubt> doubts(S subject, ClusterImage image) {
+        var doubts = new ArrayList<Doubt>();
+        // Only the resources of the default project have users in other projects.
+        if (image.isRestricted() && subject.project().equals(Project.DEFAULT)) {
+            doubts.add(new Doubt.Restricted());
+        }
+        Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);
+        parts().forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
+        doubt(image).filter(one -> !doubts.contains(one)).ifPresent(doubts::add);
+        // A server may list the instances of an unreachable member without their devices.
+        var unread =
+                image.instances().stream()
+                        .filter(one ->
+                                one.statusCode() == StatusCode.ERROR
+                                        && one.expandedDevices().isEmpty())
+                        .map(InstanceKey::of)
+                        .toList();
+        if (!unread.isEmpty()) {
+            doubts.add(new Doubt.InstanceStates(unread));
+        }
+        return doubts;
+    }
 
     /// Returns the parts of an image, besides the instances, that the other methods read.
     default List<UnreadPart.Part> parts() {
         return isClusterWide()
                 ? List.of(descriptor().part())
                 : List.of(descriptor().part(), UnreadPart.Part.PROJECTS);
-    }
-
-    default SharedConfig fields(T resource) {
-        return toFields(writable(resource));
     }
 
     @Override
