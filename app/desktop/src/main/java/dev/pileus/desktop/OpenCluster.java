@@ -1,6 +1,7 @@
 package dev.pileus.desktop;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.desktop.acl.AclActions;
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.activity.ActivityFeed;
 import dev.pileus.desktop.activity.Cancelling;
@@ -167,6 +168,7 @@ final class OpenCluster implements AutoCloseable {
         new InstanceActions(context).offer();
         instanceWindow.offerLog();
         new DefinitionTabs(context, history).addTo(inspector);
+        new AclActions(context).offer();
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);

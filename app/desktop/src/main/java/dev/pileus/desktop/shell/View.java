@@ -21,6 +21,7 @@ public record View(
         PROFILES,
         PROJECTS,
         GROUPS,
+        ACLS,
         DATABASE,
         HEALTH,
         HISTORY,

@@ -187,6 +187,18 @@ public final class Capabilities {
         return server.has(extension);
     }
 
+    public boolean hasStatelessAclRules() {
+        return server.has("network_acl_stateless");
+    }
+
+    public boolean attachesAclsToBridges() {
+        return server.has("network_bridge_acl");
+    }
+
+    public boolean attachesAclsToBridgedNics() {
+        return server.has("network_bridge_acl_devices");
+    }
+
     /// Returns whether images name the members that store them.
     public boolean tellsImageLocations() {
         return server.has("image_locations");

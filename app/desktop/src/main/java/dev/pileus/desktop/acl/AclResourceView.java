@@ -1,0 +1,84 @@
+package dev.pileus.desktop.acl;
+
+import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.content.Fact;
+import dev.pileus.desktop.content.PlainPage;
+import dev.pileus.desktop.resource.ResourceView;
+import dev.pileus.desktop.resource.UsedByLines;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.acl.internal.AclRule;
+import dev.pileus.model.acl.internal.NetworkAcl;
+import dev.pileus.model.acl.internal.NetworkAclKind;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.NaturalOrder;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/// Shows network ACLs.
+public final class AclResourceView implements ResourceView<NetworkAcl> {
+    private static final int NAMED = 20;
+
+    @Override
+    public NetworkAclKind kind() {
+        return NetworkAclKind.INSTANCE;
+    }
+
+    @Override
+    public View.Place place() {
+        return View.Place.ACLS;
+    }
+
+    @Override
+    public Ikon icon() {
+        return MaterialDesignS.SECURITY_NETWORK;
+    }
+
+    @Override
+    public Optional<Table<NetworkAcl>> table() {
+        List<Column<NetworkAcl>> columns =
+                List.of(
+                        Column.of("name", NetworkAcl::name),
+                        Column.number("ingress", acl -> acl.ingress().size()),
+                        Column.number("egress", acl -> acl.egress().size()),
+                        Column.number("users", acl -> acl.usedBy().size()),
+                        Column.of("project", NetworkAcl::project),
+                        Column.of("description", NetworkAcl::description));
+        return Optional.of(new Table<>("project:default", "acl.create", columns));
+    }
+
+    @Override
+    public PlainPage page(NetworkAcl acl, ClusterImage cluster) {
+        var instances =
+                kind().users(acl.id(), cluster).stream()
+                        .map(one -> InstanceKey.of(one).title())
+                        .sorted(NaturalOrder.IGNORING_CASE)
+                        .toList();
+        return new PlainPage(
+                Phrase.verbatim(acl.name()),
+                Tone.NEUTRAL,
+                Phrase.of("acl.status"),
+                List.of(
+                        new Fact("acl.rules.ingress", lines(acl.ingress())),
+                        new Fact("acl.rules.egress", lines(acl.egress())),
+                        UsedByLines.fact(acl.usedBy()),
+                        new Fact("acl.instances", Phrase.firstOf(instances, NAMED, ", ")),
+                        Fact.of("inspector.project", acl.project()),
+                        Fact.of("inspector.description", acl.description())));
+    }
+
+    @Override
+    public String detail(NetworkAcl acl) {
+        return acl.description();
+    }
+
+    private static Phrase lines(List<AclRule> rules) {
+        return rules.isEmpty()
+                ? Phrase.of("acl.rules.none")
+                : new Phrase.Joined("\n", rules.stream().map(AclRule::summary).toList());
+    }
+}

@@ -1,0 +1,328 @@
+package dev.pileus.model.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceUpdate;
+import dev.pileus.api.Json;
+import dev.pileus.api.Network;
+import dev.pileus.api.Profile;
+import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.api.Project;
+import dev.pileus.model.acl.internal.AclRule;
+import dev.pileus.model.acl.internal.AclTarget;
+import dev.pileus.model.acl.internal.NetworkAcl;
+import dev.pileus.model.acl.internal.NetworkAclKind;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.request.internal.ReviewedPlans;
+import dev.pileus.model.resource.internal.ResourceLists;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Plans on lists recorded from Incus 7. The projects `default` and `own` each have a network
+/// `ovn0` with an ACL `a`; `shared` has no networks of its own. `db` and `cache` are on a bridge,
+/// the latter through the profile `lan`.
+class AclPlanTest {
+    private static final NetworkAcl.Id ACL = new NetworkAcl.Id("default", "a");
+    private static final Map<String, String> CLOSED_NIC =
+            Map.of("type", "nic", "network", "br0", "security.acls", "empty");
+
+    private final Recorded recorded =
+            Json.mapper()
+                    .readValue(getClass().getResourceAsStream("/acl/incus7.json"), Recorded.class);
+    private final Scene scene = SampleImages.incus().extension("network_acl", "network_bridge_acl");
+
+    record Recorded(
+            List<NetworkAcl> acls,
+            List<Network> networks,
+            List<Instance> instances,
+            List<Profile> profiles,
+            List<Project> projects) {}
+
+    @BeforeEach
+    void addAnEmptyAcl() {
+        add("empty", "");
+    }
+
+    /// The present rule allows TCP to the ports 80 and 443.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ''                                                       | will be cut off
+                    allow state=disabled                                     | will be cut off
+                    allow; drop                                              | will be cut off
+                    allow; reject source=0.0.0.0/1; drop source=128.0.0.0/1  | will be cut off
+                    allow protocol=tcp source_port=1-9; drop protocol=tcp    | will be cut off
+                    allow source=fd00::/8                                    | will be cut off
+                    allow protocol=icmp6                                     | will be cut off
+                    allow destination=10.0.0.0/8                             | will be cut off
+                    allow source=empty; drop                                 | will be cut off
+                    allow destination=198.51.100.7                           | may be cut off
+                    allow; drop source=$blocked                              | may be cut off
+                    allow-stateless                                          | may be cut off
+                    allow source=empty                                       | may lose some
+                    allow source=@internal; drop source=@external            | may lose some
+                    allow protocol=tcp destination_port=80-442               | may lose some
+                    allow protocol=tcp destination_port=80-443 state=logged  | will have no further limit
+                    allow; drop protocol=udp                                 | will have no further limit
+                    allow; drop state=disabled                               | will have no limit
+                    """)
+    void forecastsAnEditOfTheRules(String ingress, String effect) {
+        var plan = edit(ingress, "allow");
+        assertThat(row(plan, "web")).startsWith(effect).endsWith("incoming connections on eth0");
+        assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 1);
+    }
+
+    @Test
+    void namesTheInstancesOfAllProjectsThatShareTheAcl() {
+        assertThat(cautions(edit("", "")))
+                .contains("2 instances will be cut off from all traffic on eth0", "web", "blog")
+                .doesNotContain("till");
+    }
+
+    @Test
+    void saysWhenTheViewIsPartial() {
+        scene.restricted();
+        assertThat(cautions(edit("allow", "allow"))).contains("More instances may be affected");
+    }
+
+    @Test
+    void doesNotTrustAnAclThatItHasNotRead() {
+        assertThat(row(network("ovn0", Map.of("security.acls", "a,hidden")), "web"))
+                .startsWith("may be cut off from all traffic");
+    }
+
+    @Test
+    void mergesTheAclsOfNetworkAndNicOnlyOnOvn() {
+        assertThat(
+                        instance(
+                                        "web",
+                                        Map.of(
+                                                "type",
+                                                "nic",
+                                                "network",
+                                                "ovn0",
+                                                "name",
+                                                "eth0",
+                                                "security.acls",
+                                                "empty"))
+                                .cautions())
+                .isEmpty();
+        assertThat(row(instance("db", CLOSED_NIC), "db"))
+                .contains("will be cut off from all traffic on eth0")
+                .doesNotContain("except");
+        assertThat(row(network("br0", Map.of("security.acls", "empty")), "db"))
+                .endsWith("all traffic on eth0, except within the bridge");
+    }
+
+    @Test
+    void followsANicThroughItsProfile() {
+        var plan =
+                plan(
+                        new ConfigChange.OfProfile(
+                                new Entity.Profile("default", "lan"),
+                                new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
+                                ""));
+        assertThat(cautions(plan))
+                .isEqualTo("1 instance will be cut off from all traffic on eth0. cache");
+    }
+
+    @Test
+    void noticesAnAclThatComesWithAnotherProfile() {
+        recorded.profiles()
+                .add(
+                        new Profile(
+                                "closed",
+                                "",
+                                Map.of(),
+                                Map.of("eth0", CLOSED_NIC),
+                                List.of(),
+                                "default"));
+        var update =
+                new InstanceUpdate(
+                        "x86_64",
+                        Map.of(),
+                        Map.of(),
+                        false,
+                        List.of("default", "lan", "closed"),
+                        false,
+                        "",
+                        "");
+        assertThat(
+                        cautions(
+                                plan(
+                                        new ConfigChange.OfInstance(
+                                                new Entity.Instance("default", "cache"),
+                                                update,
+                                                ""))))
+                .contains("will be cut off");
+    }
+
+    @Test
+    void leavesOtherEditsOfAnInstanceWithoutAPlan() {
+        assertThat(
+                        instance(
+                                        "db",
+                                        Map.of(
+                                                "type",
+                                                "nic",
+                                                "network",
+                                                "br0",
+                                                "limits.max",
+                                                "1Mbit"))
+                                .isNoticed())
+                .isFalse();
+    }
+
+    @Test
+    void countsTheSubnetsThatAreRoutedToANic() {
+        add("routed", "allow; drop destination=203.0.113.0/24");
+        var nic = new HashMap<>(Map.of("type", "nic", "network", "br0", "security.acls", "routed"));
+        assertThat(cautions(instance("db", nic))).doesNotContain("incoming");
+        nic.put("ipv4.routes", "203.0.113.0/28");
+        assertThat(cautions(instance("db", nic))).contains("incoming");
+    }
+
+    @Test
+    void followsTheDefaultActions() {
+        var keys =
+                new HashMap<>(
+                        Map.of(
+                                "security.acls",
+                                "empty",
+                                "security.acls.default.ingress.action",
+                                "allow"));
+        assertThat(cautions(network("ovn0", keys)))
+                .contains("may be cut off from all incoming", "will be cut off from all outgoing");
+        assertThat(cautions(network("br0", keys)))
+                .contains("all outgoing")
+                .doesNotContain("incoming");
+        keys.put("security.acls.default.egress.action", "allow");
+        assertThat(network("ovn0", keys).cautions()).isEmpty();
+    }
+
+    @Test
+    void warnsOfADetachmentOnlyIfItClosesSomething() {
+        assertThat(network("ovn0", Map.of("security.acls", "")).cautions()).isEmpty();
+        add("db", "allow source=a");
+        assertThat(cautions(network("ovn0", Map.of("security.acls", ""))))
+                .contains("will no longer match the rules that name a");
+    }
+
+    @Test
+    void offersOnlyTargetsThatCanTakeTheAcl() {
+        assertThat(AclTarget.attached(ACL, image())).map(AclTarget::title).containsExactly("ovn0");
+        assertThat(AclTarget.free(ACL, image()))
+                .map(AclTarget::title)
+                .containsExactly("br0", "shared/blog · eth0", "web · eth0");
+        scene.extension("network_bridge_acl_devices");
+        assertThat(AclTarget.free(ACL, image()))
+                .map(AclTarget::title)
+                .contains("lan · eth0", "cache · eth0");
+    }
+
+    private void add(String name, String ingress) {
+        recorded.acls()
+                .add(
+                        new NetworkAcl(
+                                name,
+                                "default",
+                                "",
+                                rules(ingress),
+                                List.of(),
+                                Map.of(),
+                                List.of()));
+    }
+
+    private static List<AclRule> rules(String lines) {
+        return Stream.of(lines.split("; "))
+                .filter(line -> !line.isEmpty())
+                .map(line -> AclRule.parse("action=" + line))
+                .toList();
+    }
+
+    private PlannedChange edit(String ingress, String egress) {
+        return plan(
+                new ResourceRequest.Edit(
+                        ACL,
+                        new NetworkAcl.Update("", rules(ingress), rules(egress), Map.of()),
+                        ""));
+    }
+
+    private PlannedChange network(String name, Map<String, String> keys) {
+        var config =
+                new HashMap<>(
+                        image().definitions().network("default", name).orElseThrow().config());
+        config.putAll(keys);
+        return plan(
+                new ConfigChange.OfNetwork(
+                        new Entity.Network("default", name), new ConfigUpdate("", config), ""));
+    }
+
+    private PlannedChange instance(String name, Map<String, String> nic) {
+        var present = image().instance(new InstanceKey("default", name)).orElseThrow();
+        return plan(
+                new ConfigChange.OfInstance(
+                        new Entity.Instance("default", name),
+                        present.writable().withDevices(Map.of("eth0", nic)),
+                        ""));
+    }
+
+    private PlannedChange plan(Plannable request) {
+        return ReviewedPlans.of(request, image(), PlanningContext.of(""));
+    }
+
+    private ClusterImage image() {
+        var base = scene.image();
+        var definitions =
+                new ClusterDefinitions(
+                        List.of(),
+                        recorded.networks(),
+                        List.of(),
+                        Map.of(),
+                        recorded.profiles(),
+                        recorded.projects());
+        var image =
+                new ClusterImage(
+                        base.takenAt(),
+                        base.link(),
+                        base.server(),
+                        base.cluster(),
+                        base.members(),
+                        List.of(),
+                        recorded.instances(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        base.unread(),
+                        definitions);
+        return ResourceLists.add(image, NetworkAclKind.INSTANCE, recorded.acls());
+    }
+
+    private static String row(PlannedChange plan, String instance) {
+        return plan.sheet(PlanCase.ENGLISH).rows().stream()
+                .filter(row -> row.subject().equals(instance))
+                .findFirst()
+                .orElseThrow()
+                .action();
+    }
+
+    private static String cautions(PlannedChange plan) {
+        return LiveRequests.said(plan.cautions());
+    }
+}
