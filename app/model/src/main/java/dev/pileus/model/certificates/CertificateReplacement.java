@@ -50,7 +50,7 @@ public final class CertificateReplacement {
     /// Generates a certificate that covers the names and addresses of all members.
     public static ClientIdentity generate(
             ClusterImage image, InstantSource time, SecureRandom random) {
-        var names = image.members().stream().map(MemberImage::name);
+        var names = image.memberNames().stream();
         var hosts = image.members().stream().flatMap(one -> CertificateCheck.host(one).stream());
         var all = Stream.concat(names, hosts).distinct().toList();
         return new ServerCertificates(time, random)

@@ -46,8 +46,7 @@ public record DefinitionPlan(
                 wanted,
                 presence,
                 ConfigOptions.isDefinedPerMember(wanted.type())
-                        ? image.members().stream()
-                                .map(MemberImage::name)
+                        ? image.memberNames().stream()
                                 .filter(name -> !presence.members().contains(name))
                                 .toList()
                         : List.of(),

@@ -1,6 +1,5 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
@@ -84,8 +83,7 @@ public record DefinitionSurvey(
     /// Returns the members where a pool or network is defined but whose state was not read.
     public static List<String> unread(
             Presence presence, Map<String, Share> shares, ClusterImage image) {
-        return image.members().stream()
-                .map(MemberImage::name)
+        return image.memberNames().stream()
                 .filter(member ->
                         presence.members().contains(member) && !shares.containsKey(member))
                 .toList();
@@ -95,8 +93,7 @@ public record DefinitionSurvey(
     public static Map<String, MemberDevices> devices(
             DefinitionRequest request, ServerApi server, ClusterImage image) {
         var otherPools =
-                image.definitions().pools().stream()
-                        .map(StoragePool::name)
+                image.definitions().poolNames().stream()
                         .filter(pool -> request.kind() == Kind.POOL && !pool.equals(request.name()))
                         .toList();
         var answering =

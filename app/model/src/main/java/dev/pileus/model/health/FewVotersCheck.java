@@ -3,10 +3,8 @@ package dev.pileus.model.health;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
-import java.util.List;
 
 /// Warns if the cluster database has fewer than three voters.
 final class FewVotersCheck implements HealthCheck {
@@ -18,7 +16,7 @@ final class FewVotersCheck implements HealthCheck {
         if (!run.hasCluster() || !knowsRoles(run)) {
             return;
         }
-        var voters = voters(run.image()).stream().map(MemberImage::name).toList();
+        var voters = run.image().voters().stream().map(MemberImage::name).toList();
         if (voters.size() < ENOUGH) {
             long members =
                     run.image().members().stream().filter(one -> !OwnWork.isLeftOut(one)).count();
@@ -35,10 +33,6 @@ final class FewVotersCheck implements HealthCheck {
                             : Remedy.open(
                                     Phrase.of("health.fewVoters.promote"), Remedy.Page.MEMBERS));
         }
-    }
-
-    static List<MemberImage> voters(ClusterImage image) {
-        return image.members().stream().filter(one -> one.member().isVoter()).toList();
     }
 
     /// Returns whether all members agree on one leader; otherwise records that the check cannot

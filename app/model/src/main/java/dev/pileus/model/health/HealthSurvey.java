@@ -4,7 +4,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
-import dev.pileus.model.store.MemberImage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -60,8 +59,6 @@ public record HealthSurvey(
     /// Returns the names of the members to survey, which are the keys of [#members]; a single empty
     /// name for a standalone server.
     static List<String> subjects(ClusterImage image) {
-        return image.members().isEmpty()
-                ? List.of("")
-                : image.members().stream().map(MemberImage::name).toList();
+        return image.members().isEmpty() ? List.of("") : image.memberNames();
     }
 }

@@ -54,7 +54,7 @@ final class NoSpareVoteCheck implements HealthCheck {
     }
 
     private static List<String> failing(ClusterImage image) {
-        return FewVotersCheck.voters(image).stream()
+        return image.voters().stream()
                 .filter(one -> one.reachability().hasFailed())
                 .map(MemberImage::name)
                 .toList();

@@ -19,7 +19,7 @@ final class VotersTogetherCheck implements HealthCheck {
             return;
         }
         var members = run.image().members();
-        var voters = FewVotersCheck.voters(run.image());
+        var voters = run.image().voters();
         if (members.stream().map(VotersTogetherCheck::domain).distinct().count() < 2) {
             run.doesNotApply(Phrase.of("health.exempt.oneDomain"));
         } else if (voters.size() < FewVotersCheck.ENOUGH) {

@@ -3,7 +3,6 @@ package dev.pileus.model.history;
 import dev.pileus.api.Event;
 import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.api.Instance;
-import dev.pileus.model.history.History.HistoryEntry.Severity;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Author;
@@ -13,7 +12,6 @@ import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +51,7 @@ final class EntryMaker {
         var entry =
                 RecordedEntry.of(
                         at,
-                        tone(History.severity(lifecycle.action())),
+                        History.severity(lifecycle.action()).tone(),
                         new RecordedEntry.Reported(action),
                         shown(subject));
         if (LOCAL.contains(subject.kind()) && !event.location().equals("none")) {
@@ -99,7 +97,7 @@ final class EntryMaker {
                     case Occurrence.ConnectionBack _ -> Optional.empty();
                 };
         return content.map(
-                what -> RecordedEntry.of(at, tone(notice.severity()), what, notice.subject()));
+                what -> RecordedEntry.of(at, notice.severity().tone(), what, notice.subject()));
     }
 
     /// Returns the settings of the server, the pools and the profiles, which an error may quote.
@@ -141,14 +139,5 @@ final class EntryMaker {
 
     private String name(String user) {
         return names.getOrDefault(user, EventNames.shortened(user));
-    }
-
-    private static Tone tone(Severity severity) {
-        return switch (severity) {
-            case INFO -> Tone.NEUTRAL;
-            case GOOD -> Tone.OK;
-            case WARNING -> Tone.CAUTION;
-            case ERROR -> Tone.DANGER;
-        };
     }
 }

@@ -9,6 +9,7 @@ import dev.pileus.model.store.ClusterUpdate;
 import dev.pileus.model.store.LiveCluster;
 import dev.pileus.model.store.Subscription;
 import dev.pileus.model.store.Trouble;
+import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -142,7 +143,16 @@ public final class History implements AutoCloseable {
             /// Good news, such as a member that has recovered or joined.
             GOOD,
             WARNING,
-            ERROR
+            ERROR;
+
+            public Tone tone() {
+                return switch (this) {
+                    case INFO -> Tone.NEUTRAL;
+                    case GOOD -> Tone.OK;
+                    case WARNING -> Tone.CAUTION;
+                    case ERROR -> Tone.DANGER;
+                };
+            }
         }
     }
 

@@ -31,9 +31,7 @@ final class MoveHindrances {
         for (var target : targets) {
             if (isSilent(image, target)) {
                 hindrances.add(new Hindrance("silent", target));
-            } else if (image.member(target)
-                    .filter(member -> member.condition().inMaintenance())
-                    .isPresent()) {
+            } else if (image.isInMaintenance(target)) {
                 hindrances.add(new Hindrance("maintenance", target));
             }
         }

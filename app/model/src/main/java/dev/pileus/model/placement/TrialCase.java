@@ -38,7 +38,7 @@ public record TrialCase(Kind kind, String subject) {
         var projects =
                 Stream.concat(
                                 Stream.of(Project.DEFAULT),
-                                image.definitions().projects().stream().map(Project::name).sorted())
+                                image.definitions().projectNames().stream().sorted())
                         .distinct()
                         .toList();
         var cases = new ArrayList<TrialCase>();

@@ -132,10 +132,7 @@ public sealed interface Doubt {
     static List<Doubt> aboutQuorum(ClusterImage image) {
         var whole = aboutMemberList(image);
         return whole.isEmpty()
-                ? image.members().stream()
-                        .filter(one -> one.member().isVoter())
-                        .flatMap(one -> about(one).stream())
-                        .toList()
+                ? image.voters().stream().flatMap(one -> about(one).stream()).toList()
                 : whole;
     }
 

@@ -6,7 +6,6 @@ import dev.pileus.model.scriptlet.ScriptletSession;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +62,7 @@ record EvacuationForecaster(
     /// Returns how many instances the member may migrate at once. Assumes two on a server that
     /// migrates in parallel while its number of hardware threads is unknown.
     int scriptedAtOnce() {
-        int processors =
-                image.member(member)
-                        .flatMap(MemberImage::load)
-                        .map(MemberImage.MemberLoad::processors)
-                        .orElse(0);
+        int processors = image.processorsOf(member);
         return processors == 0 && rules.worksInParallel() ? 2 : rules.atOnce(processors);
     }
 

@@ -2,7 +2,6 @@ package dev.pileus.model.plan;
 
 import dev.pileus.model.scriptlet.Uncertainty;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -41,10 +40,7 @@ final class MergedForecasts {
                 ? one
                 : one.goingTo(
                         new Destination.OneOf(
-                                image.members().stream()
-                                        .map(MemberImage::name)
-                                        .filter(targets::contains)
-                                        .toList()));
+                                image.memberNames().stream().filter(targets::contains).toList()));
     }
 
     private static InstanceForecast scripted(

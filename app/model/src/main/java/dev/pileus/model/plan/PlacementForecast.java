@@ -66,11 +66,7 @@ final class PlacementForecast {
                 new Fit(rules),
                 rules,
                 project -> rules.honoursProjectGroups() ? allowedGroups(image, project) : List.of(),
-                rules.atOnce(
-                        image.member(source)
-                                .flatMap(MemberImage::load)
-                                .map(MemberImage.MemberLoad::processors)
-                                .orElse(0)));
+                rules.atOnce(image.processorsOf(source)));
     }
 
     /// Creates a forecast for new instances, which every server places in the requested cluster

@@ -184,11 +184,7 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
                             StartRisk.Stage.COPY,
                             "services.placementGroup",
                             "");
-            var others =
-                    image.members().stream()
-                            .map(MemberImage::name)
-                            .filter(one -> !one.equals(name))
-                            .toList();
+            var others = image.memberNames().stream().filter(one -> !one.equals(name)).toList();
             grounds.add(
                     new Ground.Uncertain(List.of(new StartRisk(cause, unplaced, others).doubt())));
         }

@@ -13,7 +13,7 @@ record VoterCount(int answering, int uncertain, int all) {
 
     /// Counts the voters as if some members were down.
     static VoterCount of(ClusterImage image, Collection<String> down) {
-        var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
+        var voters = image.voters();
         var left =
                 voters.stream()
                         .filter(one -> !one.isSilent() && !down.contains(one.name()))

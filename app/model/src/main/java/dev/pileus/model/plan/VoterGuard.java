@@ -27,7 +27,7 @@ record VoterGuard(ClusterImage image, String member) {
         if (!counts) {
             return true;
         }
-        var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
+        var voters = image.voters();
         int online = (int) voters.stream().filter(VoterGuard::isUsable).count();
         int neededAfterwards = (voters.size() - 1) / 2 + 1;
         boolean replaceable =

@@ -89,7 +89,8 @@ final class Consequences {
                                 new Consequence(
                                         "confirm: " + SYMBOLS.text(statement),
                                         messages.text(statement))));
-        subjects(request, image).forEach(one -> all.addAll(identity(request, one, messages)));
+        image.instancesOf(request.subject()).stream()
+                .forEach(one -> all.addAll(identity(request, one, messages)));
         request.subject().all().stream()
                 .filter(Entity.Volume.class::isInstance)
                 .map(Entity.Volume.class::cast)
@@ -146,13 +147,6 @@ final class Consequences {
     /// and the recomputed plan are compared, since it changes with load and free memory.
     private static String withoutGuess(String place) {
         return place.startsWith(PROBABLY + "[") ? PROBABLY : place;
-    }
-
-    private static Stream<Instance> subjects(Plannable request, ClusterImage image) {
-        return request.subject().all().stream()
-                .filter(Entity.Instance.class::isInstance)
-                .flatMap(
-                        one -> image.instance(new InstanceKey(one.project(), one.name())).stream());
     }
 
     /// Returns an instance's creation time and, for a restart, its last start time, so that a saved

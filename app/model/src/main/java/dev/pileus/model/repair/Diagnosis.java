@@ -6,7 +6,6 @@ import dev.pileus.model.repair.AnsweringMembers.Probes;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -172,7 +171,7 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
 
     /// Returns the Raft nodes that match no cluster member, by name or by address.
     public List<Holder> leftovers() {
-        return raft().leftovers(image.members().stream().map(MemberImage::name).toList()).stream()
+        return raft().leftovers(image.memberNames()).stream()
                 .filter(node -> members().stream().noneMatch(member -> node.isAt(member.url())))
                 .toList();
     }

@@ -109,9 +109,7 @@ public sealed interface GroupRequest extends ChangeRequest {
     /// Returns the named cluster group; an empty one if it is unknown, for which the server then
     /// answers 404.
     private static ClusterGroup current(ClusterImage image, String name) {
-        return image.groups().stream()
-                .filter(group -> group.name().equals(name))
-                .findFirst()
+        return image.group(name)
                 .orElseGet(() -> new ClusterGroup(name, "", List.of(), Map.of(), List.of()));
     }
 }

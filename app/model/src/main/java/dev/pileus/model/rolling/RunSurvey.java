@@ -133,7 +133,7 @@ record RunSurvey(
 
     /// Returns the quorum of the answering voters if these members are down and none is replaced.
     Quorum quorumWithout(Collection<String> down) {
-        var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
+        var voters = image.voters();
         long left =
                 voters.stream().filter(one -> answers(one) && !down.contains(one.name())).count();
         return Quorum.counted((int) left, voters.size());

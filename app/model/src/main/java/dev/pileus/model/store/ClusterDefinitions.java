@@ -35,6 +35,14 @@ public record ClusterDefinitions(
         projects = List.copyOf(projects);
     }
 
+    public List<String> poolNames() {
+        return pools.stream().map(StoragePool::name).toList();
+    }
+
+    public List<String> projectNames() {
+        return projects.stream().map(Project::name).toList();
+    }
+
     public Optional<StoragePool> pool(String name) {
         return pools.stream().filter(pool -> pool.name().equals(name)).findFirst();
     }

@@ -9,6 +9,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.Server;
 import dev.pileus.api.Warning;
 import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.store.internal.Observations;
@@ -149,6 +150,46 @@ public record ClusterImage(
 
     public Optional<MemberImage> member(String name) {
         return IndexedList.of(members, MEMBER_KEY).find(name);
+    }
+
+    public List<String> memberNames() {
+        return members.stream().map(MemberImage::name).toList();
+    }
+
+    /// Returns the members that vote in the database, whether they answer or not.
+    public List<MemberImage> voters() {
+        return members.stream().filter(one -> one.member().isVoter()).toList();
+    }
+
+    /// Returns the failure domains that have members, sorted by name.
+    public List<String> failureDomains() {
+        return members.stream()
+                .map(one -> one.member().failureDomain())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// Returns whether a member is in maintenance; false if there is no such member.
+    public boolean isInMaintenance(String member) {
+        return member(member).filter(one -> one.condition().inMaintenance()).isPresent();
+    }
+
+    /// Returns a member's number of processors; 0 if unknown.
+    public int processorsOf(String member) {
+        return member(member).flatMap(MemberImage::load).map(MemberLoad::processors).orElse(0);
+    }
+
+    public Optional<ClusterGroup> group(String name) {
+        return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+    }
+
+    /// Returns the instances of a subject. Omits those that no longer exist, and other entities.
+    public List<Instance> instancesOf(Subject subject) {
+        return subject.all().stream()
+                .filter(Entity.Instance.class::isInstance)
+                .flatMap(one -> instance(new InstanceKey(one.project(), one.name())).stream())
+                .toList();
     }
 
     /// Returns the instances located on a member.

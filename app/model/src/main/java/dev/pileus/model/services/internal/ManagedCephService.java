@@ -60,7 +60,7 @@ public record ManagedCephService() implements HostService {
             List<String> down,
             CephServices services,
             Function<CephAdmin, CephStatus> reading) {
-        var names = image.members().stream().map(MemberImage::name).toList();
+        var names = image.memberNames();
         try {
             List<Notice> obstacles =
                     call(

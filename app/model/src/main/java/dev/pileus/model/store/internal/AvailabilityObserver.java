@@ -116,7 +116,7 @@ final class AvailabilityObserver implements ApiObserver {
                         image.isRestricted()
                                 ? 0
                                 : MOST_UNWARNED / Math.max(1, image.members().size()))
-                .flatMap(need -> image.members().stream().map(MemberImage::name).map(need));
+                .flatMap(need -> image.memberNames().stream().map(need));
     }
 
     private static State read(ServerApi api, ClusterImage image, Item item) {

@@ -2,7 +2,6 @@ package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.model.plan.internal.start.StartRisk.Cause;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.internal.Availability;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,19 +28,12 @@ record HypervisorCheck(ClusterImage image) implements StartCheck {
             return Stream.of(arrival.moves() ? cause.duringCopy() : cause);
         }
         var limit = arrival.instance().setting("limits.cpu");
-        int threads = threads(arrival.target());
+        int threads = image.processorsOf(arrival.target());
         return threads > 0
                         && threads < needed(limit)
-                        && threads < threads(arrival.instance().location())
+                        && threads < image.processorsOf(arrival.instance().location())
                 ? Stream.of(Cause.possible("plan.start.cpu", limit))
                 : Stream.empty();
-    }
-
-    private int threads(String member) {
-        return image.member(member)
-                .flatMap(MemberImage::load)
-                .map(MemberImage.MemberLoad::processors)
-                .orElse(0);
     }
 
     /// Returns the threads that a host needs for a count such as `4`, or a set such as `0-3,8`.

@@ -27,10 +27,7 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
             case UNKNOWN -> Stream.of(Cause.unreadStatus(name));
             case UNAVAILABLE -> {
                 // A restore first tries again to start the member's networks.
-                boolean retried =
-                        image.member(target)
-                                .filter(one -> one.condition().inMaintenance())
-                                .isPresent();
+                boolean retried = image.isInMaintenance(target);
                 var cause = Cause.certain("plan.start.network", name);
                 yield Stream.of(retried ? cause.doubted() : cause);
             }
