@@ -14,7 +14,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,9 +59,6 @@ final class ApplyCommand extends ConsoleCommand {
     @Option(names = "--again", description = "run a plan that was applied on this computer before")
     boolean again;
 
-    /// A statement that the user confirms at the terminal or with an option.
-    private record Question(Phrase text, String option, boolean given) {}
-
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         try {
@@ -101,7 +98,7 @@ final class ApplyCommand extends ConsoleCommand {
             return 0;
         }
         var open = questions(plan, cluster).stream().filter(one -> !one.given()).toList();
-        ask(open, invocation);
+        ConsentPrompt.confirm(invocation, open);
         var consent =
                 cluster.connection().mark().isProduction()
                         ? Consent.to(plan).onProduction()
@@ -132,33 +129,13 @@ final class ApplyCommand extends ConsoleCommand {
         return plan;
     }
 
-    private List<Question> questions(PlannedChange plan, ConnectedCluster cluster) {
+    private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
         var statement =
                 plan.acknowledgement()
-                        .map(text -> new Question(text, "--acknowledge", acknowledge));
-        var marked =
-                Optional.of(
-                                new Question(
-                                        Phrase.of("plan.production", cluster.name()),
-                                        "--production",
-                                        production))
-                        .filter(_ -> cluster.connection().mark().isProduction());
-        var last = Optional.of(new Question(Phrase.of("command.apply.question"), "--yes", yes));
-        return List.of(statement, marked, last).stream().flatMap(Optional::stream).toList();
-    }
-
-    private static void ask(List<Question> open, Invocation invocation) {
-        if (!open.isEmpty() && !invocation.isInteractive()) {
-            var lines =
-                    open.stream()
-                            .map(one -> Phrase.of("command.apply.option", one.option(), one.text()))
-                            .toList();
-            throw new CommandFailure(
-                    Phrase.of("command.apply.noTerminal", new Phrase.Joined("\n", lines)), REFUSED);
-        }
-        if (!open.stream().allMatch(one -> invocation.confirm(one.text()))) {
-            throw new CommandFailure(Phrase.of("command.apply.declined"), REFUSED);
-        }
+                        .map(text -> new ConsentPrompt(text, "--acknowledge", acknowledge));
+        var marked = ConsentPrompt.production(cluster, production);
+        var last = new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes);
+        return Stream.concat(statement.stream(), Stream.of(marked, last)).toList();
     }
 
     private static void refuse(List<Remark> reasons, int status) {

@@ -69,7 +69,7 @@ final class MaintainCommand {
 
         @Override
         List<String> members(ClusterImage image) {
-            return MemberSelection.all(image);
+            return image.memberNames();
         }
     }
 

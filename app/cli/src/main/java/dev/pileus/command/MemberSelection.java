@@ -22,10 +22,6 @@ final class MemberSelection {
     @Option(names = "--all", description = "all members")
     boolean all;
 
-    static List<String> all(ClusterImage image) {
-        return image.members().stream().map(MemberImage::name).toList();
-    }
-
     /// Returns the chosen members.
     ///
     /// @throws CommandFailure if none is chosen, or a name is not known
@@ -33,7 +29,7 @@ final class MemberSelection {
         if (all != (names.isEmpty() && domains.isEmpty())) {
             throw new CommandFailure(Phrase.of("rolling.cli.whichMembers"), CommandFailure.USAGE);
         }
-        var chosen = new ArrayList<>(all ? all(image) : names);
+        var chosen = new ArrayList<>(all ? image.memberNames() : names);
         chosen.forEach(name -> require(name, image));
         for (var domain : domains) {
             var members =
@@ -54,7 +50,10 @@ final class MemberSelection {
     static void require(String name, ClusterImage image) {
         if (image.member(name).isEmpty()) {
             throw new CommandFailure(
-                    Phrase.of("rolling.cli.noMember", name, Phrase.firstOf(all(image), 10, ", ")),
+                    Phrase.of(
+                            "rolling.cli.noMember",
+                            name,
+                            Phrase.firstOf(image.memberNames(), 10, ", ")),
                     CommandFailure.USAGE);
         }
     }

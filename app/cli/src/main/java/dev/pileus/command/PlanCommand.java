@@ -6,6 +6,7 @@ import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -13,7 +14,6 @@ import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -152,7 +152,7 @@ final class PlanCommand {
         @Override
         public EvacuationMode convert(String typed) {
             return Stream.of(EvacuationMode.values())
-                    .filter(mode -> word(mode).equals(typed))
+                    .filter(mode -> RunWords.word(mode).equals(typed))
                     .findFirst()
                     .orElseThrow(() ->
                             new TypeConversionException(
@@ -161,11 +161,7 @@ final class PlanCommand {
 
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(EvacuationMode.values()).map(Modes::word).iterator();
-        }
-
-        private static String word(EvacuationMode mode) {
-            return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return Stream.of(EvacuationMode.values()).map(RunWords::word).iterator();
         }
     }
 }

@@ -21,9 +21,6 @@ abstract class RunnerCommand extends ConsoleCommand {
 
     @Mixin private final ConnectOptions connect = new ConnectOptions();
 
-    /// A statement that the user confirms at the terminal or with an option.
-    record Statement(Phrase text, String option, boolean given) {}
-
     abstract int run(RollingControl runner, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException;
 
@@ -47,33 +44,6 @@ abstract class RunnerCommand extends ConsoleCommand {
     static void requireWritable(ConnectedCluster cluster) {
         if (cluster.connection().mark().readOnly()) {
             throw new CommandFailure(Phrase.of("plan.readOnly"), REFUSED);
-        }
-    }
-
-    /// Returns the confirmation that a production cluster requires; it counts as given if the
-    /// cluster is not marked as production.
-    static Statement production(ConnectedCluster cluster, boolean given) {
-        return new Statement(
-                Phrase.of("plan.production", cluster.name()),
-                "--production",
-                given || !cluster.connection().mark().isProduction());
-    }
-
-    /// Prompts the user for each confirmation that no command-line option has given.
-    ///
-    /// @throws CommandFailure if one is declined, or there is no terminal to ask at
-    static void confirm(Invocation invocation, List<Statement> statements) {
-        var open = statements.stream().filter(one -> !one.given()).toList();
-        if (!open.isEmpty() && !invocation.isInteractive()) {
-            var lines =
-                    open.stream()
-                            .map(one -> Phrase.of("rolling.cli.option", one.option(), one.text()));
-            throw new CommandFailure(
-                    Phrase.of("rolling.cli.noTerminal", new Phrase.Joined("\n", lines.toList())),
-                    REFUSED);
-        }
-        if (!open.stream().allMatch(one -> invocation.confirm(one.text()))) {
-            throw new CommandFailure(Phrase.of("rolling.cli.declined"), REFUSED);
         }
     }
 }

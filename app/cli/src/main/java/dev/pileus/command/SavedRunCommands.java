@@ -156,9 +156,9 @@ final class SavedRunCommands {
                 invocation.println(Phrase.of("rolling.stop.explanation"));
                 text.print(run.leftBehind());
             }
-            confirm(
+            ConsentPrompt.confirm(
                     invocation,
-                    List.of(new Statement(Phrase.of("rolling.stop.title"), "--yes", yes)));
+                    List.of(new ConsentPrompt(Phrase.of("rolling.stop.title"), "--yes", yes)));
             runner.stop();
             runner.state().ifPresent(text::printState);
             return 0;
@@ -190,11 +190,11 @@ final class SavedRunCommands {
                 throw new CommandFailure(Phrase.of("rolling.cli.unfinished"), REFUSED);
             }
             invocation.println(Phrase.of("rolling.release.explanation", marker.get().holder()));
-            confirm(
+            ConsentPrompt.confirm(
                     invocation,
                     List.of(
-                            production(cluster, production),
-                            new Statement(Phrase.of("rolling.release.title"), "--yes", yes)));
+                            ConsentPrompt.production(cluster, production),
+                            new ConsentPrompt(Phrase.of("rolling.release.title"), "--yes", yes)));
             runner.release(marker.get(), cluster.connection().mark().isProduction());
             invocation.println(Phrase.of("rolling.cli.released"));
             return 0;

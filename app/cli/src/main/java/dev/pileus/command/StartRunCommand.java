@@ -143,7 +143,7 @@ abstract class StartRunCommand extends RunnerCommand {
             invocation.println(Phrase.of("rolling.cli.dryRun"));
             return 0;
         }
-        confirm(invocation, statements(plan, cluster));
+        ConsentPrompt.confirm(invocation, statements(plan, cluster));
         return new RunFollower(runner, invocation, wait)
                 .follow(
                         () -> runner.start(plan, cluster.connection().mark().isProduction()),
@@ -157,13 +157,13 @@ abstract class StartRunCommand extends RunnerCommand {
                 : runner.testHosts(plan);
     }
 
-    private List<Statement> statements(RollingPlan plan, ConnectedCluster cluster) {
-        var statements = new ArrayList<Statement>();
+    private List<ConsentPrompt> statements(RollingPlan plan, ConnectedCluster cluster) {
+        var statements = new ArrayList<ConsentPrompt>();
         plan.acknowledgement()
-                .ifPresent(
-                        text -> statements.add(new Statement(text, "--acknowledge", acknowledge)));
-        statements.add(production(cluster, production));
-        statements.add(new Statement(Phrase.of("rolling.cli.start"), "--yes", yes));
+                .ifPresent(text ->
+                        statements.add(new ConsentPrompt(text, "--acknowledge", acknowledge)));
+        statements.add(ConsentPrompt.production(cluster, production));
+        statements.add(new ConsentPrompt(Phrase.of("rolling.cli.start"), "--yes", yes));
         return statements;
     }
 
