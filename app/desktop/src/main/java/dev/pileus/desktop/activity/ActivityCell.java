@@ -42,8 +42,7 @@ final class ActivityCell extends ListCell<ActivityLine> {
         this.bar = new WorkBar(activity, messages);
         getStyleClass().setAll("activity-cell");
         event.getStyleClass().add("event-line");
-        detail.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(detail, Priority.ALWAYS);
+        Widgets.stretch(detail);
         time.setMinWidth(Label.USE_PREF_SIZE);
         what.setMinWidth(WHAT_WIDTH);
         detail.setMinWidth(0);

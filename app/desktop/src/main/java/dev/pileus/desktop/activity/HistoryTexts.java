@@ -31,7 +31,7 @@ final class HistoryTexts {
                 entry.at(),
                 what(entry),
                 detail(line, clients),
-                tone(entry),
+                entry.severity().tone(),
                 problem(entry));
     }
 
@@ -98,15 +98,6 @@ final class HistoryTexts {
             parts.add(Phrase.of("activity.by", Phrase.firstOf(users, NAMED, ", ")));
         }
         return new Phrase.Joined(" · ", parts);
-    }
-
-    private static Tone tone(HistoryEntry entry) {
-        return switch (entry.severity()) {
-            case INFO -> Tone.NEUTRAL;
-            case GOOD -> Tone.OK;
-            case WARNING -> Tone.CAUTION;
-            case ERROR -> Tone.DANGER;
-        };
     }
 
     private static Optional<Problem> problem(HistoryEntry entry) {

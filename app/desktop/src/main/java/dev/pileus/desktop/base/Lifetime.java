@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;
+import javafx.beans.property.Property;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
@@ -64,6 +65,12 @@ public final class Lifetime implements AutoCloseable {
         list.addListener(change);
         atEnd(() -> list.removeListener(change));
         listener.run();
+    }
+
+    /// Binds a control's property to a value in both directions until this lifetime ends.
+    public <T> void bind(Property<T> control, Property<T> value) {
+        control.bindBidirectional(value);
+        atEnd(() -> control.unbindBidirectional(value));
     }
 
     @Override

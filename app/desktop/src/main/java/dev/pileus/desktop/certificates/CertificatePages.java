@@ -271,8 +271,7 @@ final class CertificatePages {
     /// client.
     private Node remote(Remote remote, X509Certificate certificate) {
         var name = new Label(remote.client().command() + ": " + remote.name());
-        name.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(name, Priority.ALWAYS);
+        Widgets.stretch(name);
         var button = new Button(messages.text("certificate.repin"));
         button.setId("certificate-repin-" + remote.name());
         button.setOnAction(_ -> {

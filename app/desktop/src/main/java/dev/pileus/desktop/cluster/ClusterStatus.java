@@ -1,6 +1,5 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.api.Project;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Pill;
@@ -57,7 +56,7 @@ public final class ClusterStatus {
         shell.certificate().set(ClusterVerdicts.certificate(image, time.instant()));
         var open = shell.clusters().open();
         open.set(open.get().map(entry -> known ? described(entry, image) : entry));
-        shell.projects().offer(image.definitions().projects().stream().map(Project::name).toList());
+        shell.projects().offer(image.definitions().projectNames());
         tellOf(image);
         expiry.show(image);
     }
@@ -132,7 +131,7 @@ public final class ClusterStatus {
             var text = Phrase.of("status.quorum.lost.notice", quorum.online(), quorum.voters());
             return new WindowNotice(Tone.DANGER, text, repairs());
         }
-        var name = shell.clusters().open().get().map(ClusterEntry::name).orElse("");
+        var name = shell.clusters().openName().orElse("");
         var brief =
                 new Phrase.Told(
                         messages -> new OpeningTexts(messages).briefly(name, lost.trouble()));

@@ -3,7 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.access.ClientScope;
 import dev.pileus.model.access.OpenToken;
 import dev.pileus.model.access.TrustedClient;
@@ -13,11 +13,8 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -115,9 +112,8 @@ final class AccessActions {
     }
 
     private void copy(OpenToken open) {
-        Clipboard.getSystemClipboard()
-                .setContent(Map.of(DataFormat.PLAIN_TEXT, open.token().encode()));
-        context.shell().tell(WindowNotice.of(Tone.OK, Phrase.of("access.copied", open.name())));
+        Widgets.copyToClipboard(open.token().encode());
+        context.shell().tell(Tone.OK, Phrase.of("access.copied", open.name()));
     }
 
     private void restrict(TrustedClient client) {

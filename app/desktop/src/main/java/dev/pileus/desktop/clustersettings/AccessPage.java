@@ -61,8 +61,7 @@ final class AccessPage {
                         () -> context.shell().actions().run(AccessActions.ISSUE));
         issue.setMinWidth(Region.USE_PREF_SIZE);
         var heading = Widgets.uncut(messages.text("access.clients"), "settings-heading");
-        heading.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(heading, Priority.ALWAYS);
+        Widgets.stretch(heading);
         var head = Widgets.row(12, heading, issue);
         return form.add(head)
                 .changing(

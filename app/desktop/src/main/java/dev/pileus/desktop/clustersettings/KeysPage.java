@@ -7,7 +7,6 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingCatalog;
 import dev.pileus.model.settings.SettingKey;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
@@ -90,8 +89,7 @@ final class KeysPage {
         search.setId("settings-search");
         search.setPromptText(messages.text("settings.keys.search"));
         search.setAccessibleText(search.getPromptText());
-        search.textProperty().bindBidirectional(browser.search);
-        lifetime.atEnd(() -> search.textProperty().unbindBidirectional(browser.search));
+        lifetime.bind(search.textProperty(), browser.search);
         search.setOnAction(_ -> browser.addable().ifPresent(this::add));
         HBox.setHgrow(search, Priority.ALWAYS);
         var bar = new HBox(10, search);
@@ -112,9 +110,7 @@ final class KeysPage {
         box.setPrefWidth(140);
         box.setMinWidth(110);
         lifetime.follow(
-                context.cluster()
-                        .image()
-                        .map(image -> image.members().stream().map(MemberImage::name).toList()),
+                context.cluster().image().map(image -> image.memberNames()),
                 names -> {
                     box.getItems()
                             .setAll(names.stream().sorted(NaturalOrder.IGNORING_CASE).toList());

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.clustersettings;
 
-import dev.pileus.api.Project;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -51,7 +50,7 @@ final class ScopeWorkflow extends FormWorkflow {
         var scope = present.orElse(ClientScope.FULL);
         restricted = new SimpleObjectProperty<>(scope.restricted());
         Stream.concat(
-                        context.image().definitions().projects().stream().map(Project::name),
+                        context.image().definitions().projectNames().stream(),
                         scope.projects().stream())
                 .sorted(NaturalOrder.IGNORING_CASE)
                 .forEach(project ->
@@ -127,12 +126,7 @@ final class ScopeWorkflow extends FormWorkflow {
     }
 
     private ClientScope scope() {
-        return new ClientScope(
-                restricted.get(),
-                projects.entrySet().stream()
-                        .filter(project -> project.getValue().get())
-                        .map(Map.Entry::getKey)
-                        .toList());
+        return new ClientScope(restricted.get(), Form.ticked(projects));
     }
 
     @Override

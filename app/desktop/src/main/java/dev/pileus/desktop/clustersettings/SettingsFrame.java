@@ -55,8 +55,7 @@ final class SettingsFrame {
         card.getStyleClass().add("settings-card");
         card.setMinHeight(0);
         VBox.setVgrow(card, Priority.ALWAYS);
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(title, Priority.ALWAYS);
+        Widgets.stretch(title);
         var help =
                 Widgets.link(
                         "settings-help",

@@ -164,22 +164,20 @@ public final class ConfigEditor implements Content {
         var target = document(entity, context, consent).orElseThrow();
         var sent = draft();
         state.set(new State(sent, Phrase.of("config.applying"), false, false, true));
-        context.tasks()
-                .start(
-                        "write a configuration",
-                        context.lifetime(),
-                        () -> sent.apply(target),
-                        this::answered,
-                        failure -> {
-                            if (failure instanceof RoleGuard.PlanNeededException needed) {
-                                plan(sent, needed.change());
-                            } else if (failure instanceof InUseException used) {
-                                state.set(new State(sent, IN_USE, false, true, false));
-                                context.plans().run(used.change);
-                            } else {
-                                failed("config.failed", failure, true);
-                            }
-                        });
+        context.start(
+                "write a configuration",
+                () -> sent.apply(target),
+                this::answered,
+                failure -> {
+                    if (failure instanceof RoleGuard.PlanNeededException needed) {
+                        plan(sent, needed.change());
+                    } else if (failure instanceof InUseException used) {
+                        state.set(new State(sent, IN_USE, false, true, false));
+                        context.plans().run(used.change);
+                    } else {
+                        failed("config.failed", failure, true);
+                    }
+                });
     }
 
     /// Applies a member edit through a change plan. The edited YAML is kept until the cluster shows

@@ -20,6 +20,7 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -63,6 +64,25 @@ public record ClusterContext(
     /// volumes or image sources.
     public PlanningContext planning() {
         return PlanningContext.of(remote);
+    }
+
+    /// Returns the name under which the window shows the cluster.
+    public String clusterName() {
+        return shell.clusters().openName().orElse(connection.connection().name());
+    }
+
+    /// Starts background work that is cancelled when the connection ends.
+    public <T> void start(
+            String name,
+            Callable<T> work,
+            Consumer<? super T> succeeded,
+            Consumer<Throwable> failed) {
+        tasks.start(name, lifetime, work, succeeded, failed);
+    }
+
+    /// Starts background work without a result, which is cancelled when the connection ends.
+    public void start(String name, Tasks.Work work, Consumer<Throwable> failed) {
+        tasks.start(name, lifetime, work, failed);
     }
 
     /// Registers an action until the connection ends.

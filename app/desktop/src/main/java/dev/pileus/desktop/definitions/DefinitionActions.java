@@ -4,7 +4,6 @@ import dev.pileus.api.Image;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.connections.ConnectionBook;
@@ -185,28 +184,26 @@ public final class DefinitionActions {
 
     private void define(Kind kind, Optional<DefinitionRequest> begun) {
         var image = context.image();
-        context.tasks()
-                .start(
-                        "look what is defined",
-                        context.lifetime(),
-                        () -> DefinitionSurvey.read(kind, begun, context.server(), image),
-                        known ->
-                                context.<DefinitionRequest>ask(
-                                        done ->
-                                                new DefinitionWorkflow(
-                                                        kind,
-                                                        begun,
-                                                        known,
-                                                        definitions()
-                                                                .home(
-                                                                        context.project(),
-                                                                        "features.networks"),
-                                                        context.image(),
-                                                        context.server(),
-                                                        context.tasks(),
-                                                        done),
-                                        this::propose),
-                        context::report);
+        context.start(
+                "look what is defined",
+                () -> DefinitionSurvey.read(kind, begun, context.server(), image),
+                known ->
+                        context.<DefinitionRequest>ask(
+                                done ->
+                                        new DefinitionWorkflow(
+                                                kind,
+                                                begun,
+                                                known,
+                                                definitions()
+                                                        .home(
+                                                                context.project(),
+                                                                "features.networks"),
+                                                context.image(),
+                                                context.server(),
+                                                context.tasks(),
+                                                done),
+                                this::propose),
+                context::report);
     }
 
     /// Proposes the plan that creates a pool or network. It is recomputed for each attempt, so a
@@ -227,7 +224,7 @@ public final class DefinitionActions {
     }
 
     private List<SavedConnection> others() {
-        var open = context.shell().clusters().open().get().map(ClusterEntry::name);
+        var open = context.shell().clusters().openName();
         return book.connections().stream()
                 .filter(saved -> !open.equals(Optional.of(saved.name())))
                 .toList();

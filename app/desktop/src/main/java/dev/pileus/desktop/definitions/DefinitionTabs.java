@@ -184,8 +184,7 @@ public final class DefinitionTabs {
     private static Node usage(Fill fill, Messages messages) {
         var dot = Widgets.dot(fill.tone());
         var name = new Label(fill.member());
-        name.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(name, Priority.ALWAYS);
+        Widgets.stretch(name);
         var used = fill.usage().filter(known -> known.total() > 0);
         var words =
                 DetailPage.remark(

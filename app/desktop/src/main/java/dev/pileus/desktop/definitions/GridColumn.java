@@ -1,12 +1,11 @@
 package dev.pileus.desktop.definitions;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.text.Messages;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// Draws the header of a column of a [MemberGrid], and gives the header and the fields the same
@@ -59,8 +58,7 @@ final class GridColumn {
         node.setMinWidth(least);
         node.setMinHeight(INPUT_HEIGHT);
         node.setPrefWidth(Math.max(least, column.key().equals("size") ? 80 : 150));
-        node.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(node, Priority.ALWAYS);
+        Widgets.stretch(node);
     }
 
     static void fix(Region node, double width) {

@@ -134,10 +134,7 @@ final class ImageWorkflow extends FormWorkflow {
                 .note(this::aliasNote, alias, project);
         if (image.definitions().projects().size() > 1) {
             form.section(Phrase.of("definitions.project"))
-                    .select(
-                            "image-project",
-                            project,
-                            image.definitions().projects().stream().map(Project::name).toList());
+                    .select("image-project", project, image.definitions().projectNames());
         }
     }
 

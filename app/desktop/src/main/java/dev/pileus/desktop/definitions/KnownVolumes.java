@@ -80,16 +80,14 @@ final class KnownVolumes {
         }
         work = now;
         var pools = context.image().definitions().pools();
-        context.tasks()
-                .start(
-                        "look for volumes",
-                        context.lifetime(),
-                        () -> {
-                            pools.forEach(pool -> read(pool.name()));
-                            return known;
-                        },
-                        _ -> context.shell().search().tellNews(),
-                        _ -> {});
+        context.start(
+                "look for volumes",
+                () -> {
+                    pools.forEach(pool -> read(pool.name()));
+                    return known;
+                },
+                _ -> context.shell().search().tellNews(),
+                _ -> {});
     }
 
     /// Reads and caches a pool's custom volumes for the chosen project, or for all projects;

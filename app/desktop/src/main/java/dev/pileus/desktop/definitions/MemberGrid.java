@@ -310,8 +310,7 @@ final class MemberGrid {
 
         private void bind(TextField field, String id, StringProperty value) {
             field.setId(id);
-            field.textProperty().bindBidirectional(value);
-            drawn.atEnd(() -> field.textProperty().unbindBidirectional(value));
+            drawn.bind(field.textProperty(), value);
         }
     }
 

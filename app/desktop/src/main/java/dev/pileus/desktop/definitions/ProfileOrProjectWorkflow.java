@@ -74,10 +74,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
                     .note(Phrase.of("definitions.projects.features.note"));
         } else if (present.projects().size() > 1) {
             form.section(Phrase.of("definitions.project"))
-                    .select(
-                            "creation-project",
-                            project,
-                            present.projects().stream().map(Project::name).toList());
+                    .select("creation-project", project, present.projectNames());
         }
     }
 

@@ -12,7 +12,6 @@ import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.schedules.ScheduleActions;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -211,13 +210,11 @@ final class VolumeTab {
         if (kind == Kind.DELETE) {
             context.plans().propose(proposal(new VolumeRequest.Delete(entity), pool, volume));
         } else if (kind.isOfSnapshot()) {
-            context.tasks()
-                    .start(
-                            "look for snapshots",
-                            context.lifetime(),
-                            () -> context.server().volumes().snapshots(pool, volume),
-                            snapshots -> ask(kind, pool, volume, snapshots),
-                            context::report);
+            context.start(
+                    "look for snapshots",
+                    () -> context.server().volumes().snapshots(pool, volume),
+                    snapshots -> ask(kind, pool, volume, snapshots),
+                    context::report);
         } else {
             ask(kind, pool, volume, List.of());
         }
@@ -229,8 +226,7 @@ final class VolumeTab {
     /// @param snapshots the snapshot names to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
         if (kind.isOfSnapshot() && snapshots.isEmpty()) {
-            context.shell()
-                    .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            context.shell().tell(Tone.CAUTION, Phrase.of("instances.snapshots.none"));
             return;
         }
         context.<VolumeRequest>ask(

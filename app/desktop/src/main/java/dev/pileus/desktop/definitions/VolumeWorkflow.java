@@ -1,7 +1,6 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
@@ -91,11 +90,7 @@ final class VolumeWorkflow extends FormWorkflow {
             case ATTACH -> titles(instances());
             case DETACH -> titles(instances().filter(this::hasVolume));
             case REVERT, FORGET -> snapshots;
-            default ->
-                    image.members().stream()
-                            .map(MemberImage::name)
-                            .filter(member -> canTake(member))
-                            .toList();
+            default -> image.memberNames().stream().filter(member -> canTake(member)).toList();
         };
     }
 
@@ -165,10 +160,7 @@ final class VolumeWorkflow extends FormWorkflow {
         }
         if (kind == Kind.COPY && image.definitions().pools().size() > 1) {
             form.section(Phrase.of("definitions.pool"))
-                    .select(
-                            "volume-pool",
-                            other,
-                            image.definitions().pools().stream().map(StoragePool::name).toList());
+                    .select("volume-pool", other, image.definitions().poolNames());
         }
         if (kind != Kind.SNAPSHOT && kind != Kind.RESIZE && !targets().isEmpty()) {
             form.section(Phrase.of("definitions.volume." + meant()))

@@ -49,13 +49,11 @@ public final class FormationActions {
     }
 
     private void begin() {
-        context.tasks()
-                .start(
-                        "look at a server that stands alone",
-                        context.lifetime(),
-                        () -> present(context.server()),
-                        this::open,
-                        context::report);
+        context.start(
+                "look at a server that stands alone",
+                () -> present(context.server()),
+                this::open,
+                context::report);
     }
 
     private static FormationWorkflow.Present present(ServerApi server) {

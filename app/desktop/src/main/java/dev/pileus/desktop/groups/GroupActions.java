@@ -61,9 +61,7 @@ public final class GroupActions {
 
     private Optional<ClusterGroup> group(Subject entity) {
         return entity instanceof Entity.Group(var name)
-                ? context.image().groups().stream()
-                        .filter(group -> group.name().equals(name))
-                        .findFirst()
+                ? context.image().group(name)
                 : Optional.empty();
     }
 

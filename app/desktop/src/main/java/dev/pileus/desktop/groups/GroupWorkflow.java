@@ -7,7 +7,6 @@ import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -51,8 +50,7 @@ final class GroupWorkflow extends FormWorkflow {
         this.finished = finished;
         name = new SimpleStringProperty(this.before.name());
         description = new SimpleStringProperty(this.before.description());
-        image.members().stream()
-                .map(MemberImage::name)
+        image.memberNames()
                 .forEach(member ->
                         members.put(
                                 member,
@@ -122,10 +120,7 @@ final class GroupWorkflow extends FormWorkflow {
         return new ClusterGroup(
                 name.get().strip(),
                 description.get().strip(),
-                members.entrySet().stream()
-                        .filter(member -> member.getValue().get())
-                        .map(Map.Entry::getKey)
-                        .toList(),
+                Form.ticked(members),
                 before.config(),
                 before.usedBy());
     }

@@ -8,8 +8,8 @@ import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
@@ -22,13 +22,10 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
@@ -116,8 +113,8 @@ final class HealthView {
 
     void copyCommand() {
         var command = commands.command();
-        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, command));
-        shell.tell(WindowNotice.of(Tone.OK, Phrase.of("health.copied", command)));
+        Widgets.copyToClipboard(command);
+        shell.tell(Tone.OK, Phrase.of("health.copied", command));
     }
 
     void take(Remedy.Step step) {

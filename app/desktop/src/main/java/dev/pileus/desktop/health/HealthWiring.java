@@ -3,7 +3,6 @@ package dev.pileus.desktop.health;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthWatch;
@@ -127,25 +126,18 @@ public final class HealthWiring implements HealthView.Commands {
 
     private void change(MuteChange change) {
         started.ifPresent(one ->
-                context.tasks()
-                        .start(
-                                "save mutes",
-                                context.lifetime(),
-                                () -> {
-                                    change.applyTo(one.mutes());
-                                    one.watch().evaluateAgain();
-                                },
-                                failure ->
-                                        context.shell()
-                                                .tell(
-                                                        WindowNotice.of(
-                                                                Tone.DANGER,
-                                                                failure
-                                                                                instanceof
-                                                                                IOException unsaved
-                                                                        ? one.mutes()
-                                                                                .explain(unsaved)
-                                                                        : ErrorTexts.of(
-                                                                                failure)))));
+                context.start(
+                        "save mutes",
+                        () -> {
+                            change.applyTo(one.mutes());
+                            one.watch().evaluateAgain();
+                        },
+                        failure ->
+                                context.shell()
+                                        .tell(
+                                                Tone.DANGER,
+                                                failure instanceof IOException unsaved
+                                                        ? one.mutes().explain(unsaved)
+                                                        : ErrorTexts.of(failure))));
     }
 }

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -90,8 +89,7 @@ final class SkippedList {
 
     private Node heading(String title) {
         var label = Widgets.uncut(title, "health-heading");
-        label.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(label, Priority.ALWAYS);
+        Widgets.stretch(label);
         var link = HealthRows.link(foldText(), "health-fold", () -> {});
         link.setOnAction(_ -> {
             unfolded = !unfolded;

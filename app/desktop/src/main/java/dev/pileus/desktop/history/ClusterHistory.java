@@ -179,7 +179,7 @@ public final class ClusterHistory {
     }
 
     void report(Throwable failure) {
-        shell.tell(WindowNotice.of(Tone.DANGER, words(failure)));
+        shell.tell(Tone.DANGER, words(failure));
     }
 
     private static Phrase words(Throwable failure) {

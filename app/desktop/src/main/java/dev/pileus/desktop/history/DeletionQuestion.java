@@ -5,11 +5,7 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
-import java.util.Optional;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The dialog that asks before a cluster's history is deleted.
@@ -21,25 +17,17 @@ record DeletionQuestion(Shell shell, Runnable delete) implements Content {
         var title = Widgets.label(messages.text("history.delete.title"), "dialog-title");
         var loss = Widgets.wrapped(messages.text("history.delete.loss"));
         var cancel =
-                Widgets.button(
-                        "history-keep",
-                        messages.text("wizard.cancel"),
-                        () -> shell.dialog().set(Optional.empty()));
+                Widgets.button("history-keep", messages.text("wizard.cancel"), shell::closeDialog);
         cancel.setCancelButton(true);
         var confirm =
                 Widgets.button(
                         "history-delete",
                         messages.text("history.delete.confirm"),
                         () -> {
-                            shell.dialog().set(Optional.empty());
+                            shell.closeDialog();
                             delete.run();
                         });
         confirm.getStyleClass().add("dangerous");
-        var buttons = new HBox(12, cancel, confirm);
-        buttons.setAlignment(Pos.CENTER_RIGHT);
-        var card = new VBox(18, title, loss, buttons);
-        card.getStyleClass().add("dialog-card");
-        card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
-        return card;
+        return Widgets.dialog(new VBox(18, title, loss), WIDTH, cancel, confirm);
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.desktop.history;
 import static dev.pileus.desktop.theme.internal.Widgets.label;
 
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.text.Messages;
@@ -12,7 +13,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,7 @@ final class EntryCell extends ListCell<RecordedEntry> {
         time.setAlignment(Pos.CENTER_RIGHT);
         summary.setMinWidth(0);
         summary.setPrefWidth(0);
-        summary.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(summary, Priority.ALWAYS);
+        Widgets.stretch(summary);
         author.setMinWidth(Region.USE_PREF_SIZE);
         setPrefWidth(0);
     }

@@ -18,8 +18,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -74,8 +72,7 @@ final class EntryDetails {
 
     private Node heading(RecordedEntry entry) {
         var title = wrapped(messages.text(EntryTexts.title(entry)), "verdict-title");
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(title, Priority.ALWAYS);
+        Widgets.stretch(title);
         var heading = Widgets.row(12, title);
         history.map()
                 .ifPresent(map -> {

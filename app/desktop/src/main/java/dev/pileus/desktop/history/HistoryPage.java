@@ -22,7 +22,6 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -83,8 +82,7 @@ final class HistoryPage {
     private Node heading() {
         var title = label(messages.text("history.title"), "view-title");
         title.setMinWidth(Region.USE_PREF_SIZE);
-        status.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(status, Priority.ALWAYS);
+        Widgets.stretch(status);
         turn.setOnAction(_ -> view.turn(view.isOff()));
         var delete = item("history.action.delete", view::delete);
         delete.getStyleClass().add("dangerous");

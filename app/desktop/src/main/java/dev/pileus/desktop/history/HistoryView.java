@@ -6,7 +6,6 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.history.HistoryExport;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryFault;
@@ -115,11 +114,11 @@ public final class HistoryView {
                         count -> {
                             wait.close();
                             var text = Phrase.of("history.exported", count, file.get().toString());
-                            shell.tell(WindowNotice.of(Tone.OK, text));
+                            shell.tell(Tone.OK, text);
                         },
                         failure -> {
                             wait.close();
-                            shell.tell(WindowNotice.of(Tone.DANGER, unsaved(file.get(), failure)));
+                            shell.tell(Tone.DANGER, unsaved(file.get(), failure));
                         });
     }
 
@@ -144,7 +143,7 @@ public final class HistoryView {
                                             return Phrase.of("history.delete.done");
                                         },
                                         done -> {
-                                            shell.tell(WindowNotice.of(Tone.OK, done));
+                                            shell.tell(Tone.OK, done);
                                             readEarlier.run();
                                         },
                                         history::report));

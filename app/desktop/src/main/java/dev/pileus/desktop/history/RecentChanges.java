@@ -67,8 +67,7 @@ public final class RecentChanges implements Content {
 
     private Node heading(Messages messages) {
         var title = Widgets.label(messages.text("history.recent"), "history-heading");
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(title, Priority.ALWAYS);
+        Widgets.stretch(title);
         var link =
                 Widgets.button(
                         "recent-history",

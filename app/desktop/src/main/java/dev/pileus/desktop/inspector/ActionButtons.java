@@ -13,7 +13,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /// Shows the actions for the inspected entity: up to three as buttons, and all in the menu. Hides
 /// the button row if there are none.
@@ -85,8 +84,7 @@ final class ActionButtons {
         if (action.danger()) {
             button.getStyleClass().add("dangerous");
         }
-        button.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(button, Priority.ALWAYS);
+        Widgets.stretch(button);
         button.setDisable(!offer.hindrance().isEmpty());
         button.setOnAction(_ -> action.run().accept(entity));
         return button;

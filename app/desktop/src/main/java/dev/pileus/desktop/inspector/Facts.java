@@ -8,11 +8,8 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 
 /// Shows an entity's properties as rows, names on the left and values on the right. Values can be
 /// copied.
@@ -55,17 +52,10 @@ final class Facts {
 
     private Node value(Fact.Line line) {
         var value = Widgets.wrapped(line.value(), "fact-value");
-        value.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(value, Priority.ALWAYS);
+        Widgets.stretch(value);
         var copy = new MenuItem(messages.text("inspector.copy"));
-        copy.setOnAction(_ -> copy(line.value()));
+        copy.setOnAction(_ -> Widgets.copyToClipboard(line.value()));
         value.setContextMenu(new ContextMenu(copy));
         return value;
-    }
-
-    private static void copy(String text) {
-        var content = new ClipboardContent();
-        content.putString(text);
-        Clipboard.getSystemClipboard().setContent(content);
     }
 }

@@ -31,11 +31,7 @@ final class PlainPages {
     /// Returns the page of an entity; empty if it is not in the cluster or has no generic page.
     static Optional<PlainPage> of(Subject entity, ClusterImage image) {
         return switch (entity) {
-            case Entity.Group(var name) ->
-                    image.groups().stream()
-                            .filter(group -> group.name().equals(name))
-                            .findFirst()
-                            .map(group -> of(group, image));
+            case Entity.Group(var name) -> image.group(name).map(group -> of(group, image));
             case Entity.Warning(var id) ->
                     image.warnings().stream()
                             .filter(warning -> warning.uuid().equals(id))

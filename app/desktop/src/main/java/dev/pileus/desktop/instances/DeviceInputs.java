@@ -2,7 +2,6 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
-import dev.pileus.api.StoragePool;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -64,7 +63,7 @@ final class DeviceInputs {
                 definitions.networks().stream()
                         .filter(one -> one.project().equals(home))
                         .map(Network::name);
-        var pools = definitions.pools().stream().map(StoragePool::name);
+        var pools = definitions.poolNames().stream();
         var row =
                 new HBox(
                         24,

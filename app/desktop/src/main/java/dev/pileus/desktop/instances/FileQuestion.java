@@ -75,8 +75,7 @@ final class FileQuestion {
     /// delete button, so that a double click cannot confirm.
     void askToDelete(Phrase question, Runnable delete) {
         var sure = new Label(messages.text(question));
-        sure.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(sure, Priority.ALWAYS);
+        Widgets.stretch(sure);
         var keep = button("keep", () -> {});
         var confirm = button("confirm", () -> beforeChange(delete));
         confirm.getStyleClass().add("dangerous");
@@ -97,8 +96,7 @@ final class FileQuestion {
         }
         var agreement = new CheckBox(messages.text(question.get()));
         agreement.setId("files-agreement");
-        agreement.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(agreement, Priority.ALWAYS);
+        Widgets.stretch(agreement);
         var proceed =
                 button(
                         "proceed",

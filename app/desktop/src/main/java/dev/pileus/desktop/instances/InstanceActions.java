@@ -6,7 +6,6 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.instances.InstanceCreation;
@@ -129,16 +128,7 @@ public final class InstanceActions {
     /// Returns the selected instances; empty if the selection includes anything but existing
     /// instances.
     private List<Instance> instances(Subject entity) {
-        var found =
-                entity.all().stream()
-                        .filter(Entity.Instance.class::isInstance)
-                        .map(Entity.Instance.class::cast)
-                        .flatMap(one ->
-                                context
-                                        .image()
-                                        .instance(new InstanceKey(one.project(), one.name()))
-                                        .stream())
-                        .toList();
+        var found = context.image().instancesOf(entity);
         return found.size() == entity.all().size() ? found : List.of();
     }
 
@@ -228,23 +218,17 @@ public final class InstanceActions {
     }
 
     private void readSnapshots(InstanceEdit.Kind kind, InstanceKey instance) {
-        context.tasks()
-                .start(
-                        "list snapshots",
-                        context.lifetime(),
-                        () ->
-                                context.server()
-                                        .instances()
-                                        .snapshots(instance.project(), instance.name()),
-                        found -> chooseSnapshot(kind, instance, found.reversed()),
-                        context::report);
+        context.start(
+                "list snapshots",
+                () -> context.server().instances().snapshots(instance.project(), instance.name()),
+                found -> chooseSnapshot(kind, instance, found.reversed()),
+                context::report);
     }
 
     private void chooseSnapshot(
             InstanceEdit.Kind kind, InstanceKey instance, List<InstanceSnapshot> snapshots) {
         if (snapshots.isEmpty()) {
-            context.shell()
-                    .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            context.shell().tell(Tone.CAUTION, Phrase.of("instances.snapshots.none"));
             return;
         }
         context.<String>ask(

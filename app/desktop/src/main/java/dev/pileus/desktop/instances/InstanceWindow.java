@@ -3,7 +3,6 @@ package dev.pileus.desktop.instances;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
 import dev.pileus.desktop.shell.UnfinishedWork;
 import dev.pileus.desktop.theme.Icons;
@@ -245,7 +244,7 @@ public final class InstanceWindow {
         context.shell().look().dress(scene, open);
         window.setScene(scene);
         window.getIcons().setAll(WindowIcons.all());
-        window.setTitle(messages.text("instances.window", clusterName()));
+        window.setTitle(messages.text("instances.window", context.clusterName()));
         window.setOnCloseRequest(request -> {
             request.consume();
             if (tabs.getTabs().stream().allMatch(this::canClose)) {
@@ -274,20 +273,10 @@ public final class InstanceWindow {
         return button;
     }
 
-    /// Returns the cluster's display name, as the main window shows it.
-    private String clusterName() {
-        return context.shell()
-                .clusters()
-                .open()
-                .get()
-                .map(ClusterEntry::name)
-                .orElse(context.connection().connection().name());
-    }
-
     /// Returns the bar that repeats the main window's cluster mark (such as production), since
     /// commands typed in a terminal run without confirmation.
     private Node bar(Lifetime open) {
-        var name = new Label(clusterName());
+        var name = new Label(context.clusterName());
         var mark = Widgets.label("", "pill");
         var bar = Widgets.row(10, name, mark);
         bar.setId("instance-mark");

@@ -21,7 +21,6 @@ import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -133,7 +132,7 @@ final class InstanceWorkflow extends FormWorkflow {
     private List<String> targets() {
         var targets = new ArrayList<String>();
         targets.add(ANYWHERE);
-        cluster.members().stream().map(MemberImage::name).forEach(targets::add);
+        cluster.memberNames().forEach(targets::add);
         cluster.groups().stream().map(group -> GROUP + group.name()).forEach(targets::add);
         return targets;
     }
@@ -149,12 +148,7 @@ final class InstanceWorkflow extends FormWorkflow {
                     .note(this::imageNote, source, project);
             if (cluster.definitions().projects().size() > 1) {
                 form.section(Phrase.of("instances.project"))
-                        .select(
-                                "instance-project",
-                                project,
-                                cluster.definitions().projects().stream()
-                                        .map(Project::name)
-                                        .toList());
+                        .select("instance-project", project, cluster.definitions().projectNames());
             }
             devices.addTo(form);
             if (cluster.capabilities().runsVirtualMachines()) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -34,8 +33,7 @@ final class TextEditor {
         area.getStyleClass().add("mono");
         VBox.setVgrow(area, Priority.ALWAYS);
         var title = Widgets.label(path, "mono");
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(title, Priority.ALWAYS);
+        Widgets.stretch(title);
         var leave = Widgets.button("files-back", messages.text("instances.files.back"), back);
         var keep = Widgets.button("files-save", messages.text("instances.files.save"), save);
         keep.getStyleClass().add("accent");

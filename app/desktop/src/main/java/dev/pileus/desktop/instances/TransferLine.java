@@ -17,7 +17,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// The status line of the files tab: shows results and the progress of transfers, with a button to
@@ -55,8 +54,7 @@ final class TransferLine {
         this.connection = connection;
         this.report = report;
         said.setId("files-said");
-        said.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(said, Priority.ALWAYS);
+        Widgets.stretch(said);
         stop = new Button(messages.text("activity.cancel"));
         stop.setId("files-stop");
         stop.setMinWidth(Region.USE_PREF_SIZE);

@@ -78,18 +78,16 @@ public final class MarkActions {
     private void mark(ConnectionMark mark) {
         context.connection().mark(mark);
         show();
-        context.tasks()
-                .start(
-                        "save a mark",
-                        context.lifetime(),
-                        () -> {
-                            var open = context.connection();
-                            var place = open.connection().endpoints().getFirst();
-                            if (SandboxProgram.folder(place).isEmpty()) {
-                                services.rememberMark(open);
-                            }
-                        },
-                        context::report);
+        context.start(
+                "save a mark",
+                () -> {
+                    var open = context.connection();
+                    var place = open.connection().endpoints().getFirst();
+                    if (SandboxProgram.folder(place).isEmpty()) {
+                        services.rememberMark(open);
+                    }
+                },
+                context::report);
     }
 
     private static final class MarkWorkflow extends FormWorkflow {

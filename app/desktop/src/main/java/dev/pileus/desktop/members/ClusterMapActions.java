@@ -210,11 +210,7 @@ public final class ClusterMapActions implements MapActions {
     }
 
     private boolean rests(String member) {
-        return cluster.image()
-                .get()
-                .member(member)
-                .filter(one -> one.condition().inMaintenance())
-                .isPresent();
+        return cluster.image().get().isInMaintenance(member);
     }
 
     private Messages messages() {

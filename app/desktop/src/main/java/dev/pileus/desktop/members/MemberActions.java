@@ -161,13 +161,7 @@ public final class MemberActions {
     }
 
     private List<InstanceKey> instances(Subject entity) {
-        var keys =
-                entity.all().stream()
-                        .filter(Entity.Instance.class::isInstance)
-                        .map(Entity.Instance.class::cast)
-                        .map(one -> new InstanceKey(one.project(), one.name()))
-                        .filter(key -> cluster.image().get().instance(key).isPresent())
-                        .toList();
+        var keys = cluster.image().get().instancesOf(entity).stream().map(InstanceKey::of).toList();
         return keys.size() == entity.all().size() ? keys : List.of();
     }
 

@@ -137,7 +137,9 @@ final class MemberEditWorkflow extends FormWorkflow {
         }
         form.section(Phrase.of("members.field.domain"))
                 .suggesting(
-                        "member-domain", domain, FXCollections.observableArrayList(domains(image)))
+                        "member-domain",
+                        domain,
+                        FXCollections.observableArrayList(image.failureDomains()))
                 .section(Phrase.of("members.field.groups"))
                 .add(ticks("member-group", groups))
                 .note(() -> note(hasNoGroup(), "members.field.groups.none"), causes())
@@ -197,15 +199,6 @@ final class MemberEditWorkflow extends FormWorkflow {
 
     private static Note note(boolean wrong, String key) {
         return new Note(wrong ? Tone.DANGER : Tone.NEUTRAL, Phrase.of(key));
-    }
-
-    /// Returns the failure domains in use, sorted.
-    static List<String> domains(ClusterImage image) {
-        return image.members().stream()
-                .map(one -> one.member().failureDomain())
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /// The state of a check box that applies to several members.

@@ -20,8 +20,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -109,8 +107,7 @@ final class ScriptletPane {
     private Node header() {
         var title = Widgets.label(messages.text("placement.title"), "settings-heading");
         title.setLabelFor(area);
-        title.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(title, Priority.ALWAYS);
+        Widgets.stretch(title);
         remove.setId("placement-remove");
         remove.setText(messages.text("placement.remove"));
         remove.getStyleClass().add("link");

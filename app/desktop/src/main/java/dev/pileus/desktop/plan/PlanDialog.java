@@ -101,7 +101,7 @@ final class PlanDialog implements Content, PlanDialogController.Host {
 
     @Override
     public void close() {
-        shell.dialog().set(Optional.empty());
+        shell.closeDialog();
     }
 
     @Override

@@ -34,8 +34,6 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
@@ -377,7 +375,7 @@ final class PlanDialogController {
 
     @FXML
     void copy() {
-        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, allCommands));
+        Widgets.copyToClipboard(allCommands);
         copy.setText(messages.text("plan.copied"));
     }
 

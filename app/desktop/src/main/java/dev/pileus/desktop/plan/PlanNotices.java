@@ -51,7 +51,7 @@ final class PlanNotices {
     /// cluster.
     void tellUnseen(String cluster, Outcome outcome) {
         var text = new Phrase.Joined(": ", List.of(Phrase.verbatim(cluster), outcome.summary()));
-        shell.tell(WindowNotice.of(tone(outcome), text));
+        shell.tell(tone(outcome), text);
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.

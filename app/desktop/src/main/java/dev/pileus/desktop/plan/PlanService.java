@@ -4,9 +4,7 @@ import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
-import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -223,7 +221,7 @@ public final class PlanService {
             return true;
         }
         if (connection.mark().readOnly()) {
-            shell.tell(WindowNotice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
+            shell.tell(Tone.CAUTION, Phrase.of("plan.readOnly"));
         }
         return connection.mark().readOnly();
     }
@@ -344,12 +342,7 @@ public final class PlanService {
 
     /// Returns the confirmation text for changing a production cluster; empty for other clusters.
     public Optional<Phrase> productionQuestion() {
-        var name =
-                shell.clusters()
-                        .open()
-                        .get()
-                        .map(ClusterEntry::name)
-                        .orElse(connection.connection().name());
+        var name = shell.clusters().openName().orElse(connection.connection().name());
         return connection.mark().isProduction()
                 ? Optional.of(Phrase.of("plan.production", name))
                 : Optional.empty();

@@ -2,8 +2,6 @@ package dev.pileus.desktop.planfile;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.planfile.AppliedPlans;
@@ -75,13 +73,7 @@ public final class PlanFileActions {
     /// the cluster may change meanwhile.
     private void save(Plannable request, PlanningContext planning, Consumer<Remark> result) {
         var image = context.image();
-        var name =
-                context.shell()
-                        .clusters()
-                        .open()
-                        .get()
-                        .map(ClusterEntry::name)
-                        .orElse(context.connection().connection().name());
+        var name = context.clusterName();
         SavedPlan plan;
         try {
             plan =
@@ -100,19 +92,17 @@ public final class PlanFileActions {
     }
 
     private void write(SavedPlan plan, Path file, Consumer<Remark> result) {
-        context.tasks()
-                .start(
-                        "save a plan",
-                        context.lifetime(),
-                        () -> {
-                            PlanFormat.save(plan, file);
-                            return new Remark(
-                                    Tone.OK,
-                                    Phrase.of("planfile.saved", file.toString()),
-                                    Phrase.of("planfile.saved.detail"));
-                        },
-                        result,
-                        failure -> result.accept(new Remark(Tone.DANGER, words(failure))));
+        context.start(
+                "save a plan",
+                () -> {
+                    PlanFormat.save(plan, file);
+                    return new Remark(
+                            Tone.OK,
+                            Phrase.of("planfile.saved", file.toString()),
+                            Phrase.of("planfile.saved.detail"));
+                },
+                result,
+                failure -> result.accept(new Remark(Tone.DANGER, words(failure))));
     }
 
     private void open(Path file) {
@@ -124,20 +114,17 @@ public final class PlanFileActions {
                         services.book(),
                         services.connector());
         var applied = new AppliedPlans(services.book().directory(), services.time());
-        context.tasks()
-                .start(
-                        "open a plan",
-                        context.lifetime(),
-                        () -> {
-                            var plan = PlanFormat.open(file);
-                            plan.cluster().verify(image);
-                            return new Opened(
-                                    new PlanApplication(plan, applied, false),
-                                    inputs.contextFor(plan.request(), image));
-                        },
-                        opened -> context.plans().propose(opened.application(), opened.planning()),
-                        failure ->
-                                context.shell().tell(WindowNotice.of(Tone.DANGER, words(failure))));
+        context.start(
+                "open a plan",
+                () -> {
+                    var plan = PlanFormat.open(file);
+                    plan.cluster().verify(image);
+                    return new Opened(
+                            new PlanApplication(plan, applied, false),
+                            inputs.contextFor(plan.request(), image));
+                },
+                opened -> context.plans().propose(opened.application(), opened.planning()),
+                failure -> context.shell().tell(Tone.DANGER, words(failure)));
     }
 
     private static Phrase words(Throwable failure) {

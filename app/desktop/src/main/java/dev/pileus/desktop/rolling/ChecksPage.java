@@ -63,8 +63,7 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                     box.setId("rolling-acknowledge");
                     box.setWrapText(true);
                     box.setMinHeight(Region.USE_PREF_SIZE);
-                    box.selectedProperty().bindBidirectional(acknowledged);
-                    lifetime.atEnd(() -> box.selectedProperty().unbindBidirectional(acknowledged));
+                    lifetime.bind(box.selectedProperty(), acknowledged);
                     nodes.add(box);
                 });
         return RollingNodes.styled(content);

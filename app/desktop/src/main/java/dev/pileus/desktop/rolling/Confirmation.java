@@ -8,11 +8,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// A dialog that asks for confirmation of a decision that cannot be undone.
@@ -67,11 +64,6 @@ record Confirmation(
             confirm.disableProperty().bind(box.selectedProperty().not());
             card.getChildren().add(box);
         });
-        var buttons = new HBox(12, cancel, confirm);
-        buttons.setAlignment(Pos.CENTER_RIGHT);
-        card.getChildren().add(buttons);
-        card.getStyleClass().add("dialog-card");
-        card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
-        return RollingNodes.styled(card);
+        return RollingNodes.styled(Widgets.dialog(card, WIDTH, cancel, confirm));
     }
 }

@@ -1,7 +1,6 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.actions.Action;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.rolling.internal.HostInquiry;
@@ -72,11 +71,7 @@ final class HostServiceWiring {
                         context.lifetime(),
                         () -> inquiry.get().settings(),
                         this::open,
-                        failure ->
-                                context.shell()
-                                        .tell(
-                                                WindowNotice.of(
-                                                        Tone.DANGER, ErrorTexts.of(failure))));
+                        failure -> context.shell().tell(Tone.DANGER, ErrorTexts.of(failure)));
     }
 
     private void open(HostSettings settings) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.repair.HostCommands;
@@ -15,9 +16,9 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
@@ -111,11 +112,7 @@ final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
 
     @Override
     protected void advance(ClusterImage image) {
-        var ticked =
-                elsewhere.entrySet().stream()
-                        .filter(one -> one.getValue().get())
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet());
+        var ticked = Set.copyOf(Form.ticked(elsewhere));
         var settings =
                 new HostSettings(hosts.access(), hosts.stateDirectory.get(), ticked, gate.get());
         await(

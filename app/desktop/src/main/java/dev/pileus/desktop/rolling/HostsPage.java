@@ -88,8 +88,7 @@ record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
         var field = new TextField();
         field.setId("rolling-command-" + id);
         field.getStyleClass().add("mono");
-        field.textProperty().bindBidirectional(value);
-        lifetime.atEnd(() -> field.textProperty().unbindBidirectional(value));
+        lifetime.bind(field.textProperty(), value);
         GridPane.setHgrow(field, Priority.ALWAYS);
         var label = new Label(messages.text(title));
         label.setMinWidth(Label.USE_PREF_SIZE);

@@ -3,7 +3,6 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -29,7 +28,7 @@ record RollingContext(
     boolean refuseIfReadOnly() {
         boolean refused = readOnly.getAsBoolean();
         if (refused) {
-            shell.tell(WindowNotice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
+            shell.tell(Tone.CAUTION, Phrase.of("plan.readOnly"));
         }
         return refused;
     }

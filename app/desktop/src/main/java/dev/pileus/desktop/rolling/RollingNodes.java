@@ -62,8 +62,7 @@ final class RollingNodes {
         box.getItems().setAll(offered);
         box.setMaxWidth(Double.MAX_VALUE);
         Widgets.setTitles(box, title);
-        box.valueProperty().bindBidirectional(chosen);
-        lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
+        lifetime.bind(box.valueProperty(), chosen);
         return box;
     }
 

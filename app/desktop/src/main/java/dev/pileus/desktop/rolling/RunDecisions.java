@@ -1,7 +1,6 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.shell.View;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RollingControl;
@@ -81,8 +80,7 @@ record RunDecisions(RollingContext context, RollingSession session) {
                 taken -> {
                     session.busy.set(false);
                     if (!taken) {
-                        context.shell()
-                                .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("rolling.outdated")));
+                        context.shell().tell(Tone.CAUTION, Phrase.of("rolling.outdated"));
                     }
                 },
                 refusals -> {

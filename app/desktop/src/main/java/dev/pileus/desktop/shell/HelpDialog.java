@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import javafx.geometry.Pos;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The help dialogs: the user guide and the list of keyboard shortcuts.
@@ -92,16 +90,10 @@ final class HelpDialog {
         ShellWindow.DialogScroll.fit(scroll);
         var close =
                 Widgets.button(
-                        "help-close",
-                        messages.text("shell.problem.close"),
-                        () -> shell.dialog().set(Optional.empty()));
+                        "help-close", messages.text("shell.problem.close"), shell::closeDialog);
         close.setCancelButton(true);
-        var buttons = new HBox(12, others);
-        buttons.getChildren().add(close);
-        buttons.setAlignment(Pos.CENTER_RIGHT);
-        var card = new VBox(16, title, scroll, buttons);
-        card.getStyleClass().add("dialog-card");
-        card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
+        var buttons = Stream.concat(Stream.of(others), Stream.of(close)).toArray(Button[]::new);
+        var card = Widgets.dialog(new VBox(16, title, scroll), WIDTH, buttons);
         card.setMinHeight(0);
         return card;
     }

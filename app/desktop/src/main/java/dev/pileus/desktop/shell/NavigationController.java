@@ -16,7 +16,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Separator;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// Shows the registered views as the navigation list on the left.
@@ -58,8 +57,7 @@ final class NavigationController {
 
     private Node entry(View view) {
         var name = new Label(messages.text(view.title()));
-        name.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(name, Priority.ALWAYS);
+        Widgets.stretch(name);
         var count = Widgets.label("", "count");
         count.setMinWidth(Label.USE_PREF_SIZE);
         var silent = Widgets.label("", "pill", Tone.DANGER.styleClass());

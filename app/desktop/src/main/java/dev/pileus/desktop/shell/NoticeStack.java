@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -137,8 +135,7 @@ final class NoticeStack extends Region {
 
     private Region bar(WindowNotice notice) {
         var text = Widgets.wrapped(messages.text(ErrorTexts.reason(notice.text())));
-        text.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(text, Priority.ALWAYS);
+        Widgets.stretch(text);
         var bar = Widgets.row(8, text);
         bar.getStyleClass().add("notice");
         ToneStyle.paint(bar, notice.tone());

@@ -5,8 +5,6 @@ import dev.pileus.model.text.Messages;
 import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.GridPane;
 
 /// Shows a [Problem] in a dialog: what was tried, the error message, the context and advice.
@@ -44,8 +42,7 @@ final class ProblemController {
     /// Copies the title, error message and facts to the clipboard, e.g. for a bug report.
     @FXML
     void copy() {
-        var content = new ClipboardContent();
-        content.putString(
+        Widgets.copyToClipboard(
                 messages.text(problem.title())
                         + "\n"
                         + problem.words()
@@ -56,7 +53,6 @@ final class ProblemController {
                                                 + ": "
                                                 + messages.text(fact.value()))
                                 .collect(Collectors.joining("\n")));
-        Clipboard.getSystemClipboard().setContent(content);
     }
 
     @FXML

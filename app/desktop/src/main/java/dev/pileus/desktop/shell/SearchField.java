@@ -15,7 +15,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
@@ -134,8 +133,7 @@ final class SearchField {
 
         HitCell(Consumer<SearchHit> chosen) {
             line.setAlignment(Pos.CENTER_LEFT);
-            title.setMaxWidth(Double.MAX_VALUE);
-            HBox.setHgrow(title, Priority.ALWAYS);
+            Widgets.stretch(title);
             detail.getStyleClass().add("quiet-text");
             detail.setMinWidth(0);
             getStyleClass().add("search-hit");

@@ -221,6 +221,15 @@ public final class Shell {
         actions.perform(action, entity);
     }
 
+    public void closeDialog() {
+        dialog.set(Optional.empty());
+    }
+
+    /// Shows a notice that consists of one text.
+    public void tell(Tone tone, Phrase text) {
+        tell(WindowNotice.of(tone, text));
+    }
+
     /// Shows a notice as the newest one. Removes an equal notice, and earlier success notices that
     /// have no button other than "Details".
     public void tell(WindowNotice notice) {
@@ -282,6 +291,10 @@ public final class Shell {
         /// Returns the cluster that the window shows; empty while it shows the welcome page.
         public ObjectProperty<Optional<ClusterEntry>> open() {
             return open;
+        }
+
+        public Optional<String> openName() {
+            return open.get().map(ClusterEntry::name);
         }
 
         /// Sets the handler that opens a cluster picked by the user.

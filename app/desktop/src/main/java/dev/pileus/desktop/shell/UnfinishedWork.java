@@ -10,12 +10,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Asks for confirmation before terminals, transfers, unsaved texts or running plans are aborted.
@@ -132,12 +129,7 @@ public final class UnfinishedWork {
             stay.setCancelButton(true);
             var leave = button("unfinished-leave", messages.text(buttonKey), proceed);
             leave.getStyleClass().add("dangerous");
-            var buttons = new HBox(12, stay, leave);
-            buttons.setAlignment(Pos.CENTER_RIGHT);
-            var card = new VBox(18, title, list, buttons);
-            card.getStyleClass().add("dialog-card");
-            card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
-            return card;
+            return Widgets.dialog(new VBox(18, title, list), WIDTH, stay, leave);
         }
 
         private Button button(String id, String text, Runnable action) {

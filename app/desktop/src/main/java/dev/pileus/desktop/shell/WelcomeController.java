@@ -14,8 +14,6 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -101,8 +99,7 @@ final class WelcomeController {
         var dot = Widgets.dot(entry.tone());
         var name = Widgets.label(entry.name(), "picker-name");
         var detail = Widgets.label(messages.text(entry.detail()), "picker-detail");
-        detail.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(detail, Priority.ALWAYS);
+        Widgets.stretch(detail);
         var line = Widgets.row(10, dot, name, detail, Icons.of(MaterialDesignC.CHEVRON_RIGHT));
         var button = new Button(null, line);
         button.setId("known-" + entry.name());

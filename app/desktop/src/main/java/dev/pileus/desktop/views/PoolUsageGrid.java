@@ -1,7 +1,6 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.MemberState.Usage;
-import dev.pileus.api.StoragePool;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
@@ -99,7 +98,7 @@ final class PoolUsageGrid {
         if (node.getScene() == null) {
             return;
         }
-        var names = image.definitions().pools().stream().map(StoragePool::name).toList();
+        var names = image.definitions().poolNames();
         if (!names.equals(pools)) {
             pools = names;
             table.getColumns().remove(1, table.getColumns().size());

@@ -9,8 +9,6 @@ import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
@@ -62,8 +60,7 @@ public final class CheckList {
         list.getStyleClass().add("checks");
         for (var check : checks) {
             var text = Widgets.wrapped(messages.text(check.text()));
-            text.setMaxWidth(Double.MAX_VALUE);
-            HBox.setHgrow(text, Priority.ALWAYS);
+            Widgets.stretch(text);
             var detail = Widgets.label(messages.text(check.detail()), "check-detail");
             detail.setMinWidth(Label.USE_PREF_SIZE);
             var line = Widgets.row(10, check.mark().draw(), text, detail);

@@ -1,19 +1,16 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
@@ -55,8 +52,7 @@ public final class CopyBox {
     private static Node box(String shown, Node buttons) {
         var label = Form.label("mono");
         label.setText(shown.strip());
-        label.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(label, Priority.ALWAYS);
+        Widgets.stretch(label);
         var box = new HBox(8, label, buttons);
         box.getStyleClass().add("command-box");
         return box;
@@ -79,7 +75,7 @@ public final class CopyBox {
         button.getStyleClass().add("link");
         button.setMinWidth(Button.USE_PREF_SIZE);
         button.setOnAction(_ -> {
-            Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, copied));
+            Widgets.copyToClipboard(copied);
             button.setText(messages.text("wizard.copied"));
         });
         return button;

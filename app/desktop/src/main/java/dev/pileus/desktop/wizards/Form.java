@@ -187,8 +187,7 @@ public final class Form {
         field.setId(id);
         field.setPromptText(messages.text(prompt));
         field.getStyleClass().add("mono");
-        field.textProperty().bindBidirectional(value);
-        lifetime.atEnd(() -> field.textProperty().unbindBidirectional(value));
+        lifetime.bind(field.textProperty(), value);
         HBox.setHgrow(field, Priority.ALWAYS);
         var choose = new Button(messages.text("wizard.choose"));
         choose.setMinWidth(Button.USE_PREF_SIZE);
@@ -212,8 +211,7 @@ public final class Form {
 
     private Form field(String id, TextInputControl field, StringProperty value) {
         field.setId(id);
-        field.textProperty().bindBidirectional(value);
-        lifetime.atEnd(() -> field.textProperty().unbindBidirectional(value));
+        lifetime.bind(field.textProperty(), value);
         return labelled(field);
     }
 
@@ -225,13 +223,17 @@ public final class Form {
         box.getEditor().setId(id);
         // Binds both the combo box's value and its editor's text: otherwise the box overwrites
         // typed text with its previous value.
-        box.valueProperty().bindBidirectional(value);
-        box.getEditor().textProperty().bindBidirectional(value);
-        lifetime.atEnd(() -> {
-            box.getEditor().textProperty().unbindBidirectional(value);
-            box.valueProperty().unbindBidirectional(value);
-        });
+        lifetime.bind(box.valueProperty(), value);
+        lifetime.bind(box.getEditor().textProperty(), value);
         return labelled(box);
+    }
+
+    /// Returns the keys whose check box is ticked, in the map's order.
+    public static <K> List<K> ticked(Map<K, BooleanProperty> boxes) {
+        return boxes.entrySet().stream()
+                .filter(box -> box.getValue().get())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// Adds a drop-down list.
@@ -245,8 +247,7 @@ public final class Form {
         box.setId(id);
         Widgets.setTitles(box, value -> value.isEmpty() ? messages.text(none) : value);
         box.getItems().setAll(offered);
-        box.valueProperty().bindBidirectional(chosen);
-        lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
+        lifetime.bind(box.valueProperty(), chosen);
         return labelled(box);
     }
 
@@ -274,8 +275,7 @@ public final class Form {
             var box = new CheckBox(name);
             box.setMnemonicParsing(false);
             box.setId(id + "-" + name);
-            box.selectedProperty().bindBidirectional(ticked);
-            lifetime.atEnd(() -> box.selectedProperty().unbindBidirectional(ticked));
+            lifetime.bind(box.selectedProperty(), ticked);
             row.getChildren().add(box);
         });
         return add(row);
@@ -285,8 +285,7 @@ public final class Form {
     public Form tick(String id, Phrase title, BooleanProperty ticked) {
         var box = new CheckBox(messages.text(title));
         box.setId(id);
-        box.selectedProperty().bindBidirectional(ticked);
-        lifetime.atEnd(() -> box.selectedProperty().unbindBidirectional(ticked));
+        lifetime.bind(box.selectedProperty(), ticked);
         return add(box);
     }
 
@@ -349,8 +348,7 @@ public final class Form {
     /// Adds a shell command with a button that copies it.
     public Form command(String command) {
         var text = label("mono", Phrase.verbatim(command));
-        text.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(text, Priority.ALWAYS);
+        Widgets.stretch(text);
         var copy = CopyBox.button(messages, Phrase.of("wizard.copy"), command);
         var line = Widgets.row(8, text, copy);
         line.getStyleClass().addAll("command-box", "line");

@@ -95,8 +95,7 @@ final class WizardController<P> {
             head.getChildren().add(steps);
             root.setMinHeight(STEADY_HEIGHT);
         }
-        agreement.selectedProperty().bindBidirectional(workflow.agreed);
-        lifetime.atEnd(() -> agreement.selectedProperty().unbindBidirectional(workflow.agreed));
+        lifetime.bind(agreement.selectedProperty(), workflow.agreed);
         lifetime.follow(workflow.state(), this::show);
 
         workflow.follow(lifetime, this::showButtons);

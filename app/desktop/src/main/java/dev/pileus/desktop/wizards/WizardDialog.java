@@ -103,7 +103,7 @@ public final class WizardDialog {
 
     private void leaveWindow() {
         if (shell.dialog().get().equals(content)) {
-            shell.dialog().set(Optional.empty());
+            shell.closeDialog();
         }
     }
 

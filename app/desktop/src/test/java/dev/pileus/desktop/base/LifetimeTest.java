@@ -65,4 +65,19 @@ class LifetimeTest {
 
         assertThat(told).containsExactly("now", "then");
     }
+
+    @Test
+    void bindsInBothDirectionsUntilItEnds() {
+        var scope = new Lifetime();
+        var control = new SimpleStringProperty();
+        var value = new SimpleStringProperty("stored");
+        scope.bind(control, value);
+        assertThat(control.get()).isEqualTo("stored");
+
+        control.set("typed");
+        scope.close();
+        control.set("late");
+
+        assertThat(value.get()).isEqualTo("typed");
+    }
 }

@@ -164,62 +164,57 @@ public final class InvitationService {
     }
 
     private void forgetLater(String name) {
-        context.tasks()
-                .start(
-                        "forget where " + name + " belongs",
-                        context.lifetime(),
-                        () -> {
-                            joins.forget(name);
-                            return name;
-                        },
-                        welcomed::remove,
-                        failure -> LOG.warn("Where {} belongs was not forgotten", name, failure));
+        context.start(
+                "forget where " + name + " belongs",
+                () -> {
+                    joins.forget(name);
+                    return name;
+                },
+                welcomed::remove,
+                failure -> LOG.warn("Where {} belongs was not forgotten", name, failure));
     }
 
     private void welcome(JoinPlacement placement, Instant now) {
-        context.tasks()
-                .start(
-                        "welcome " + placement.name(),
-                        context.lifetime(),
-                        () -> {
-                            joins.assign(placement);
-                            return true;
-                        },
-                        _ -> {
-                            welcomed.remove(placement.name());
-                            refused.remove(placement.name());
-                            context.shell()
-                                    .notices()
-                                    .add(
-                                            WindowNotice.of(
-                                                    Tone.OK,
-                                                    Phrase.of(
-                                                            "join.welcome",
-                                                            placement.name(),
-                                                            placement.failureDomain(),
-                                                            String.join(
-                                                                    ", ", placement.groups()))));
-                        },
-                        failure -> {
-                            LOG.warn("{} was not described", placement.name(), failure);
-                            var since = refused.computeIfAbsent(placement.name(), _ -> now);
-                            if (isPassing(failure) && now.isBefore(since.plus(CERTAIN))) {
-                                // Retries assigning the failure domain and groups on the next
-                                // update of the cluster state.
-                                welcomed.remove(placement.name());
-                                return;
-                            }
-                            refused.remove(placement.name());
-                            context.shell()
-                                    .notices()
-                                    .add(
-                                            WindowNotice.of(
-                                                    Tone.DANGER,
-                                                    Phrase.of(
-                                                            "join.undescribed",
-                                                            placement.name(),
-                                                            ErrorTexts.of(failure))));
-                        });
+        context.start(
+                "welcome " + placement.name(),
+                () -> {
+                    joins.assign(placement);
+                    return true;
+                },
+                _ -> {
+                    welcomed.remove(placement.name());
+                    refused.remove(placement.name());
+                    context.shell()
+                            .notices()
+                            .add(
+                                    WindowNotice.of(
+                                            Tone.OK,
+                                            Phrase.of(
+                                                    "join.welcome",
+                                                    placement.name(),
+                                                    placement.failureDomain(),
+                                                    String.join(", ", placement.groups()))));
+                },
+                failure -> {
+                    LOG.warn("{} was not described", placement.name(), failure);
+                    var since = refused.computeIfAbsent(placement.name(), _ -> now);
+                    if (isPassing(failure) && now.isBefore(since.plus(CERTAIN))) {
+                        // Retries assigning the failure domain and groups on the next
+                        // update of the cluster state.
+                        welcomed.remove(placement.name());
+                        return;
+                    }
+                    refused.remove(placement.name());
+                    context.shell()
+                            .notices()
+                            .add(
+                                    WindowNotice.of(
+                                            Tone.DANGER,
+                                            Phrase.of(
+                                                    "join.undescribed",
+                                                    placement.name(),
+                                                    ErrorTexts.of(failure))));
+                });
     }
 
     /// Returns whether a failure may be transient, as when the database elects a leader while a

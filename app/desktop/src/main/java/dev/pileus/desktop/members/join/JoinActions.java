@@ -4,6 +4,7 @@ import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
@@ -117,8 +116,7 @@ public final class JoinActions {
         expected(entity)
                 .flatMap(ExpectedMember::token)
                 .ifPresent(token -> {
-                    Clipboard.getSystemClipboard()
-                            .setContent(Map.of(DataFormat.PLAIN_TEXT, token.encode()));
+                    Widgets.copyToClipboard(token.encode());
                     context.shell()
                             .notices()
                             .add(

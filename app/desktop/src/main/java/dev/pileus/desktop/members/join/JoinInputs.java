@@ -2,6 +2,7 @@ package dev.pileus.desktop.members.join;
 
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
+import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
 import dev.pileus.model.join.JoinPlacement;
@@ -130,10 +131,7 @@ final class JoinInputs {
     }
 
     List<String> chosenGroups() {
-        return groups.entrySet().stream()
-                .filter(group -> group.getValue().get())
-                .map(Map.Entry::getKey)
-                .toList();
+        return Form.ticked(groups);
     }
 
     /// Returns the member-specific keys that have a value.

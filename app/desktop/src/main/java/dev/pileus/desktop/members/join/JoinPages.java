@@ -72,7 +72,7 @@ final class JoinPages {
                 .suggesting(
                         "join-domain",
                         workflow.inputs.domain,
-                        FXCollections.observableArrayList(domains(image)))
+                        FXCollections.observableArrayList(image.failureDomains()))
                 .note(Phrase.of("join.domain.note"))
                 .section(Phrase.of("members.field.groups"))
                 .ticks("join-group", workflow.inputs.groups)
@@ -102,14 +102,6 @@ final class JoinPages {
                         Tone.CAUTION,
                         Phrase.of("join.name.expected", workflow.inputs.name.get().strip()))
                 : new Note(Tone.NEUTRAL, Phrase.of("join.name.note"));
-    }
-
-    private static List<String> domains(ClusterImage image) {
-        return image.members().stream()
-                .map(one -> one.member().failureDomain())
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     private Node join(JoinPage.Join page) {

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.theme.internal;
 
 import dev.pileus.model.text.Tone;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import javafx.geometry.Pos;
@@ -8,9 +9,12 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +73,21 @@ public final class Widgets {
         return row;
     }
 
+    /// Lets a node take the spare width of its row.
+    public static void stretch(Region node) {
+        node.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(node, Priority.ALWAYS);
+    }
+
+    /// Styles `card` as a dialog, and appends its buttons at the right.
+    public static VBox dialog(VBox card, double width, Button... buttons) {
+        var row = new HBox(12, buttons);
+        row.setAlignment(Pos.CENTER_RIGHT);
+        card.getChildren().add(row);
+        card.setMaxSize(width, Region.USE_PREF_SIZE);
+        return styled(card, "dialog-card");
+    }
+
     public static Region gap() {
         var gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
@@ -110,6 +129,10 @@ public final class Widgets {
     public static <N extends Node> N styled(N node, String... styleClasses) {
         node.getStyleClass().addAll(styleClasses);
         return node;
+    }
+
+    public static void copyToClipboard(String text) {
+        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
     }
 
     /// Returns the URL of a style sheet such as `/css/plan.css`.

@@ -177,7 +177,7 @@ public final class Connections {
                         lifetime,
                         this::changed,
                         messages,
-                        () -> shell.dialog().set(Optional.empty())));
+                        shell::closeDialog));
     }
 
     /// Refreshes the picker, and the open cluster's entry if its connection was renamed.

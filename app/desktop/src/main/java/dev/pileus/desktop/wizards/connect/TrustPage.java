@@ -14,8 +14,6 @@ import dev.pileus.trust.PemCertificates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import javafx.scene.Node;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// Draws the page that adds the console's certificate to a server's trust store: by trust token, by
@@ -102,8 +100,7 @@ final class TrustPage {
         var shown = page.refusal().shown();
         var fingerprint = Widgets.label(Form.grouped(shown.fingerprint()), "mono", "fingerprint");
         var file = Widgets.label(page.certificate().toString(), "field-note");
-        file.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(file, Priority.ALWAYS);
+        Widgets.stretch(file);
         var copy =
                 CopyBox.button(
                         messages,
