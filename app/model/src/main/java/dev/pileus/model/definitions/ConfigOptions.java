@@ -203,7 +203,7 @@ public final class ConfigOptions {
             return switch (type) {
                 case "bool" -> BOOLEANS.contains(value.toLowerCase(Locale.ROOT));
                 case "integer" -> value.matches("[+-]?\\d+");
-                case "cidr" -> value.matches("auto|none") || Subnet.parse(value).isPresent();
+                case "cidr" -> value.matches("auto|none") || Subnet.parsePadded(value).isPresent();
                 default -> true;
             };
         }

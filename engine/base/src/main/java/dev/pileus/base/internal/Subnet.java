@@ -22,11 +22,18 @@ public record Subnet(InetAddress address, int length) {
                 .filter(subnet -> subnet.hostBits() >= 0 && subnet.isIpv4() != text.contains(":"));
     }
 
+    /// Works as [#parse], but accepts octets such as `01`, which stored bridge addresses may have.
+    /// Still refuses `010`, which other programs read as octal.
+    public static Optional<Subnet> parsePadded(String text) {
+        return parse(text.replaceAll("\\b0(?=\\d[./])", ""));
+    }
+
     /// Parses a CIDR notation that has been validated.
     ///
     /// @throws IllegalArgumentException if it is malformed
     public static Subnet of(String cidr) {
-        return parse(cidr).orElseThrow(() -> new IllegalArgumentException("Not a subnet: " + cidr));
+        return parsePadded(cidr)
+                .orElseThrow(() -> new IllegalArgumentException("Not a subnet: " + cidr));
     }
 
     public boolean isIpv4() {

@@ -30,7 +30,9 @@ public final class BridgeAddresses {
 
         /// Returns whether the value is an address of this family in CIDR notation.
         boolean isCidr(String value) {
-            return Subnet.parse(value).filter(one -> one.isIpv4() == (this == IPV4)).isPresent();
+            return Subnet.parsePadded(value)
+                    .filter(one -> one.isIpv4() == (this == IPV4))
+                    .isPresent();
         }
 
         Family(String prefix) {
