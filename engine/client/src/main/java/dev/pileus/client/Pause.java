@@ -11,6 +11,9 @@ public final class Pause {
     /// Sleeps for the given time.
     ///
     /// @return false if the thread was interrupted; its interrupt flag remains set
+    /// @deprecated use [Thread#sleep(Duration)]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Retry is not offered as API
     public static boolean of(Duration length) {
         return Retry.pause(length);
     }
