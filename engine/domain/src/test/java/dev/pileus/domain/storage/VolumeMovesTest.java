@@ -70,6 +70,28 @@ class VolumeMovesTest {
     }
 
     @Test
+    void replacesALeftoverWithItsSnapshots() throws IOException {
+        var leftover = VolumeMoves.aside(ROW, before);
+        Files.createDirectories(leftover.path().resolve("stale"));
+        Files.createDirectories(PlainVolumes.snapshot(leftover, "stale"));
+
+        before.moveTo(leftover);
+
+        assertThat(before.exists()).isFalse();
+        assertThat(leftover.snapshots()).containsExactly("s");
+        assertThat(leftover.path().resolve("stale")).doesNotExist();
+        assertThat(leftover.path().resolve("f")).hasContent("precious");
+    }
+
+    @Test
+    void keepsTheTargetIfTheSourceIsMissing() {
+        VolumeMoves.aside(ROW, before).moveTo(before);
+
+        assertThat(folders(before))
+                .allSatisfy(one -> assertThat(one.resolve("f")).hasContent("precious"));
+    }
+
+    @Test
     void takesTheFilesAlong() {
         move(0, after);
         assertThat(name()).isEqualTo("after");

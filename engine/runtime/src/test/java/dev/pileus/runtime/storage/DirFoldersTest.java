@@ -20,6 +20,36 @@ class DirFoldersTest {
     private final DirFolders folders = new DirFolders();
 
     @Test
+    void reportsAFailedDeletionThatBlocksTheName() throws Exception {
+        var busy = Files.createDirectories(pool.resolve("custom/busy"));
+        var fresh = Files.createDirectory(pool.resolve("fresh"));
+        Files.writeString(fresh.resolve("f"), "precious");
+        assumeTrue(run("mount", "-t", "tmpfs", "none", busy.toString()), "mount needs root");
+        try {
+            var refusal = "Cannot delete the files";
+            assertThatThrownBy(() -> folders.delete(busy)).hasMessageStartingWith(refusal);
+            assertThatThrownBy(() -> folders.empty(pool.resolve("custom")))
+                    .hasMessageStartingWith(refusal);
+            assertThatThrownBy(() -> folders.moveIfThere(fresh, busy))
+                    .hasMessageStartingWith(refusal);
+        } finally {
+            run("umount", busy.toString());
+        }
+        assertThat(fresh.resolve("f")).hasContent("precious");
+    }
+
+    @Test
+    void restoresTheTargetOfAFailedMove() throws IOException {
+        var target = Files.createDirectories(pool.resolve("outer/inner"));
+        Files.writeString(target.resolve("f"), "precious");
+
+        assertThatThrownBy(() -> folders.moveIfThere(pool.resolve("outer"), target))
+                .hasMessageStartingWith("Cannot move the files");
+
+        assertThat(target.resolve("f")).hasContent("precious");
+    }
+
+    @Test
     void deletesFoldersAndWhatAnEarlierDaemonDidNotFinish() throws IOException {
         Files.createDirectories(pool.resolve("volume/deep/down"));
         Files.createDirectories(pool.resolve(".deleted-earlier-1/deep"));

@@ -31,6 +31,24 @@ class PoolMovesIT {
     }
 
     @Test
+    void dropsTheSnapshotsOnlyAfterAnInstanceOnlyMove() throws IOException {
+        server.incus("storage", "create", "bare", "dir");
+        server.incus("create", "busybox", "c3", "-q");
+        server.incus("snapshot", "create", "c3", "s");
+        Files.writeString(server.rootfs("c3").resolve("etc/note"), "kept");
+        server.refuses("no storage pool", "move", "c3", "-s", "nope", "--instance-only");
+        assertThat(server.incus("snapshot", "list", "c3", "-f", "csv")).startsWith("s,");
+
+        server.incus("move", "c3", "-s", "bare", "--instance-only");
+
+        var pool = server.member.stateDir().resolve("storage-pools/bare");
+        assertThat(pool.resolve("containers/c3/rootfs/etc/note")).hasContent("kept");
+        assertThat(server.incus("snapshot", "list", "c3", "-f", "csv")).isEmpty();
+        server.incus("delete", "c3");
+        server.incus("storage", "delete", "bare");
+    }
+
+    @Test
     void takesEverythingAlong() throws IOException {
         server.incus("launch", "busybox", "c1", "-q");
         Files.writeString(server.rootfs("c1").resolve("etc/note"), "before");
