@@ -7,7 +7,6 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.resource.internal.CollectionKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;

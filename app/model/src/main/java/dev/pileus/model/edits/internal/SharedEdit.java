@@ -14,7 +14,6 @@ import dev.pileus.model.resource.internal.Editable;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
