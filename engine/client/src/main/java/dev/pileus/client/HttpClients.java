@@ -1,13 +1,12 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -227,19 +226,8 @@ final class HttpClients implements AutoCloseable {
     /// The `User-Agent` header: `pileus/VERSION`. Servers treat certain other values as requests
     /// from a member of their own cluster.
     static final class UserAgent {
-        static final String TEXT = read();
+        static final String TEXT = PackagedText.read(UserAgent.class, "user-agent.txt").strip();
 
         private UserAgent() {}
-
-        private static String read() {
-            try (var text = UserAgent.class.getResourceAsStream("user-agent.txt")) {
-                if (text == null) {
-                    throw new IllegalStateException("user-agent.txt is missing in this build");
-                }
-                return new String(text.readAllBytes(), StandardCharsets.US_ASCII).strip();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -1,8 +1,6 @@
 package dev.pileus.client;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.pileus.base.internal.PackagedText;
 
 /// The version of this build and the command that users type, for all three programs.
 public final class ThisProgram {
@@ -18,16 +16,9 @@ public final class ThisProgram {
     private ThisProgram() {}
 
     private static String readVersion() {
-        try (var resource = ThisProgram.class.getResourceAsStream("version.txt")) {
-            if (resource == null) {
-                throw new IllegalStateException("version.txt is missing in this build");
-            }
-            var text = new String(resource.readAllBytes(), StandardCharsets.UTF_8).strip();
-            // Falls back to an unknown version, since an IDE may copy `version.txt` without
-            // substituting its placeholder.
-            return text.contains("${") ? "0.0.0+unknown" : text;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var text = PackagedText.read(ThisProgram.class, "version.txt").strip();
+        // Falls back to an unknown version, since an IDE may copy `version.txt` without
+        // substituting its placeholder.
+        return text.contains("${") ? "0.0.0+unknown" : text;
     }
 }

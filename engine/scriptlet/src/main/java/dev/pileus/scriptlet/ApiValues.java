@@ -2,6 +2,7 @@ package dev.pileus.scriptlet;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.starlark.value.BoolValue;
 import dev.pileus.starlark.value.DictValue;
 import dev.pileus.starlark.value.FloatValue;
@@ -11,9 +12,6 @@ import dev.pileus.starlark.value.NoneValue;
 import dev.pileus.starlark.value.RunBudget;
 import dev.pileus.starlark.value.StringValue;
 import dev.pileus.starlark.value.Value;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,20 +109,14 @@ final class ApiValues implements ValueSource {
     }
 
     private static Map<String, Map<String, String>> readTypes() {
-        try (var resource =
-                Objects.requireNonNull(ApiValues.class.getResourceAsStream("api-types.txt"))) {
-            var text = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-            return text.replaceAll("\\R +", " ")
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .map(line -> List.of(line.split(" ", -1)))
-                    .collect(
-                            Collectors.toUnmodifiableMap(
-                                    List::getFirst,
-                                    words -> fields(words.subList(1, words.size()))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PackagedText.read(ApiValues.class, "api-types.txt")
+                .replaceAll("\\R +", " ")
+                .lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> List.of(line.split(" ", -1)))
+                .collect(
+                        Collectors.toUnmodifiableMap(
+                                List::getFirst, words -> fields(words.subList(1, words.size()))));
     }
 
     private static Map<String, String> fields(List<String> declarations) {

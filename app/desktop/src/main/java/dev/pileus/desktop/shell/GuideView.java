@@ -1,11 +1,9 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.GuidePage;
 import dev.pileus.model.text.Messages;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,13 +37,7 @@ final class GuideView extends VBox {
 
     /// Reads a file of the guide that is packaged with the console.
     static Optional<String> packaged(String file) {
-        try (var text = GuideView.class.getResourceAsStream("/guide/" + file)) {
-            return text == null
-                    ? Optional.empty()
-                    : Optional.of(new String(text.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return PackagedText.find(GuideView.class, "/guide/" + file);
     }
 
     void show(String page) {

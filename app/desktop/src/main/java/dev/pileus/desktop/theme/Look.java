@@ -1,9 +1,8 @@
 package dev.pileus.desktop.theme;
 
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Language;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -173,22 +172,11 @@ public final class Look {
 
         private static Map<String, String> definitions(String resource) {
             var definitions = new HashMap<String, String>();
-            var found = DEFINITION.matcher(read(resource));
+            var found = DEFINITION.matcher(PackagedText.read(Palette.class, resource));
             while (found.find()) {
                 definitions.put(found.group(1), found.group(2).strip());
             }
             return definitions;
-        }
-
-        private static String read(String resource) {
-            try (var sheet = Palette.class.getResourceAsStream(resource)) {
-                if (sheet == null) {
-                    throw new IllegalStateException("No style sheet " + resource);
-                }
-                return new String(sheet.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException(unreadable);
-            }
         }
     }
 }

@@ -1,10 +1,7 @@
 package dev.pileus.cloud.ceph;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.pileus.base.internal.PackagedText;
 import java.util.List;
-import java.util.Objects;
 
 /// Lets an OSD find its disk at every start. A script looks for the disk with the OSD's label and
 /// creates a device node that belongs to Ceph's user. udev does not know that node, and so does not
@@ -24,7 +21,7 @@ final class OsdActivation {
     /// root before the daemon.
     void install(int id, OsdRecord record) {
         var script = files.state().resolve(SCRIPT);
-        CephFiles.write(script, script(), CephFiles.PUBLIC);
+        CephFiles.write(script, PackagedText.read(OsdActivation.class, SCRIPT), CephFiles.PUBLIC);
         var words =
                 List.of(
                         script.toString(),
@@ -39,13 +36,5 @@ final class OsdActivation {
 
     void uninstall() {
         CephFiles.delete(files.state().resolve(SCRIPT));
-    }
-
-    private static String script() {
-        try (var stream = Objects.requireNonNull(OsdActivation.class.getResourceAsStream(SCRIPT))) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + SCRIPT, e);
-        }
     }
 }

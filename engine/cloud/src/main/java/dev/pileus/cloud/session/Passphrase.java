@@ -1,9 +1,7 @@
 package dev.pileus.cloud.session;
 
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.cloud.CloudException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.List;
@@ -18,7 +16,7 @@ public final class Passphrase {
 
     private static final Pattern SEPARATOR = Pattern.compile("(?U)\\s+");
 
-    static final List<String> VOCABULARY = readVocabulary();
+    static final List<String> VOCABULARY = split(PackagedText.read(Passphrase.class, "words.txt"));
 
     private final List<String> words;
 
@@ -77,16 +75,5 @@ public final class Passphrase {
 
     private static List<String> split(String text) {
         return SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
-    }
-
-    private static List<String> readVocabulary() {
-        try (var resource = Passphrase.class.getResourceAsStream("words.txt")) {
-            if (resource == null) {
-                throw new IllegalStateException("words.txt is missing in this build");
-            }
-            return split(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,12 +1,12 @@
 package dev.pileus.database.migration;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.PackagedText;
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.WriteOutcome;
 import dev.pileus.database.sqlite.SqliteFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class Migrations {
                     new Migration(
                             Integer.parseInt(match.group(1)),
                             match.group(2),
-                            text(beside, folder + "/" + file)));
+                            PackagedText.read(beside, folder + "/" + file)));
         }
         return new Migrations(steps);
     }
@@ -128,17 +128,6 @@ public final class Migrations {
                             .formatted(file.path(), version, newest()));
         }
         return version;
-    }
-
-    private static String text(Class<?> beside, String resource) {
-        try (var stream = beside.getResourceAsStream(resource)) {
-            if (stream == null) {
-                throw new IllegalArgumentException("there is no " + resource);
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new DatabaseException("cannot read " + resource, e);
-        }
     }
 
     /// One schema migration: the SQL that leads to a version from the previous one.

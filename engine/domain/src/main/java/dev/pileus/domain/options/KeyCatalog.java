@@ -1,8 +1,6 @@
 package dev.pileus.domain.options;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.pileus.base.internal.PackagedText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,17 +52,7 @@ public final class KeyCatalog {
     }
 
     private static final class Holder {
-        static final List<KeyDescription> KEYS = read();
-
-        private static List<KeyDescription> read() {
-            try (var resource = KeyCatalog.class.getResourceAsStream("keys.txt")) {
-                if (resource == null) {
-                    throw new IllegalStateException("keys.txt is missing");
-                }
-                return parse(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        static final List<KeyDescription> KEYS =
+                parse(PackagedText.read(KeyCatalog.class, "keys.txt"));
     }
 }

@@ -1,8 +1,6 @@
 package dev.pileus.server.http.routes;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.pileus.base.internal.PackagedText;
 import java.util.List;
 
 /// The API extensions that this server implements and advertises, listed in `api-extensions.txt`.
@@ -14,21 +12,11 @@ public final class ApiExtensions {
     }
 
     private static final class Holder {
-        static final List<String> NAMES = read();
-
-        private static List<String> read() {
-            try (var resource = ApiExtensions.class.getResourceAsStream("api-extensions.txt")) {
-                if (resource == null) {
-                    throw new IllegalStateException("api-extensions.txt is missing");
-                }
-                return new String(resource.readAllBytes(), StandardCharsets.UTF_8)
+        static final List<String> NAMES =
+                PackagedText.read(ApiExtensions.class, "api-extensions.txt")
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())
                         .filter(name -> !name.isEmpty())
                         .toList();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }
