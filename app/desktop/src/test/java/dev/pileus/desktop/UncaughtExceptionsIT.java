@@ -1,17 +1,32 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.desktop.ConsoleMain.UncaughtExceptions;
 import dev.pileus.desktop.base.FxThread;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
 class UncaughtExceptionsIT {
     @TempDir private Path settings;
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anErrorOnTheFxThreadReachesTheWaitingThread() {
+        var error = new AssertionError("no legs");
+        Supplier<String> question =
+                () -> {
+                    throw error;
+                };
+
+        assertThatThrownBy(() -> FxThread.ask(question)).hasCause(error);
+    }
 
     @Test
     void tellsOnceAndWithoutATrace() {

@@ -1,7 +1,6 @@
 package dev.pileus.desktop.base;
 
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -67,23 +66,13 @@ public final class FxThread {
         if (isCurrent()) {
             return question.get();
         }
-        var answer = new CompletableFuture<T>();
-        Platform.runLater(() -> complete(answer, question::get));
         try {
-            return answer.join();
+            return CompletableFuture.supplyAsync(question, FxThread::later).join();
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
             throw failed;
-        }
-    }
-
-    private static <T> void complete(CompletableFuture<T> answer, Callable<T> question) {
-        try {
-            answer.complete(question.call());
-        } catch (Exception failed) {
-            answer.completeExceptionally(failed);
         }
     }
 }
