@@ -1,10 +1,10 @@
 package dev.pileus.tooling;
 
+import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /// A temporary copy of the console's connections, key and settings, without history or saved runs.
 /// A tour changes the production mark, the language and the theme, which must not reach the user's.
@@ -25,10 +25,8 @@ record ScratchConfiguration(Path directory) implements AutoCloseable {
     /// Deletes the copy.
     @Override
     public void close() {
-        try (var files = Files.walk(directory)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            DirectoryTree.delete(directory);
         } catch (IOException undeletable) {
             throw new UncheckedIOException(undeletable);
         }

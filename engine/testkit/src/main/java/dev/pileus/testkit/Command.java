@@ -1,16 +1,14 @@
 package dev.pileus.testkit;
 
+import dev.pileus.base.internal.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// A process that is run to its end, with its output captured. Killed when it exceeds its time.
 ///
@@ -68,52 +66,26 @@ public record Command(
     /// @throws CommandFailedException on a timeout, on an interrupt
     public Result run() {
         try {
-            return finish(start());
+            var ended = Subprocess.start(builder()).input(input).await(timeout);
+            return new Result(ended.code(), ended.output(), ended.errors());
+        } catch (TimeoutException e) {
+            throw new CommandFailedException(words, "did not end within " + timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException(words, "was interrupted");
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot run " + words.getFirst(), e);
         }
     }
 
-    private Process start() throws IOException {
+    private ProcessBuilder builder() {
         var program =
                 ProgramPaths.find(words.getFirst()).map(Path::toString).orElse(words.getFirst());
         var builder = new ProcessBuilder(new ArrayList<>(words));
         builder.command().set(0, program);
         builder.environment().clear();
         builder.environment().putAll(environment);
-        return builder.start();
-    }
-
-    private Result finish(Process process) throws IOException {
-        var output = text(process.getInputStream());
-        var errors = text(process.getErrorStream());
-        try (var stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.UTF_8));
-        }
-        try {
-            if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new Result(process.exitValue(), output.join(), errors.join());
-            }
-            throw new CommandFailedException(words, "did not end within " + timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailedException(words, "was interrupted");
-        } finally {
-            process.destroyForcibly();
-        }
-    }
-
-    private static CompletableFuture<String> text(InputStream stream) {
-        var text = new CompletableFuture<String>();
-        Thread.ofVirtual()
-                .start(() -> {
-                    try (stream) {
-                        text.complete(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
-                    } catch (IOException e) {
-                        text.completeExceptionally(e);
-                    }
-                });
-        return text;
+        return builder;
     }
 
     /// Signals that a command failed or timed out; the message includes its standard error, if

@@ -5,6 +5,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -177,7 +177,7 @@ public final class FileTransfer {
             return new Downloaded(
                     Files.move(part, target, StandardCopyOption.REPLACE_EXISTING), missing);
         } finally {
-            erase(folder);
+            DirectoryTree.delete(folder);
         }
     }
 
@@ -283,13 +283,5 @@ public final class FileTransfer {
             throw new IOException("Not a name of a file: " + name);
         }
         return place;
-    }
-
-    private static void erase(Path folder) throws IOException {
-        try (var all = Files.walk(folder)) {
-            for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }
