@@ -153,7 +153,7 @@ abstract class StartRunCommand extends RunnerCommand {
     private static List<Remark> testHosts(
             RollingControl runner, RollingPlan plan, ConnectedCluster cluster) {
         return cluster.connection().mark().readOnly()
-                ? List.of(new Remark(Tone.CAUTION, Phrase.of("rolling.cli.untested")))
+                ? List.of(Remark.caution("rolling.cli.untested"))
                 : runner.testHosts(plan);
     }
 

@@ -10,7 +10,6 @@ import dev.pileus.model.cloud.NoticeTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -138,11 +137,6 @@ final class ReviewPage {
                 saved -> outcome.show(List.of(saved)),
                 failed ->
                         outcome.show(
-                                List.of(
-                                        new Remark(
-                                                Tone.DANGER,
-                                                Phrase.of(
-                                                        "wizard.unsaved",
-                                                        NoticeTexts.of(failed))))));
+                                List.of(Remark.danger("wizard.unsaved", NoticeTexts.of(failed)))));
     }
 }

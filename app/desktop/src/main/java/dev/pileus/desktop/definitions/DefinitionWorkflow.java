@@ -191,11 +191,11 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private Note nameNote() {
         var wanted = name.get().strip();
         if (isTaken(wanted)) {
-            return new Note(Tone.DANGER, Phrase.of("definitions.name.taken", wanted));
+            return Note.danger("definitions.name.taken", wanted);
         }
         return isName(wanted) || wanted.isEmpty()
-                ? new Note(Tone.NEUTRAL, Phrase.of("definitions." + kind.word + ".name.note"))
-                : new Note(Tone.DANGER, Phrase.of("definitions." + kind.word + ".name.bad"));
+                ? Note.neutral("definitions." + kind.word + ".name.note")
+                : Note.danger("definitions." + kind.word + ".name.bad");
     }
 
     private boolean isTaken(String wanted) {
@@ -211,11 +211,11 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private Note settingsNote() {
         var wrong = ConfigLines.firstWrong(settings.get());
         if (wrong.isPresent()) {
-            return new Note(Tone.DANGER, Phrase.of("definitions.settings.bad", wrong.get()));
+            return Note.danger("definitions.settings.bad", wrong.get());
         }
         return keys.check(type.get(), common())
                 .map(fault -> new Note(fault.tone(), fault.headline()))
-                .orElse(new Note(Tone.NEUTRAL, Phrase.of("definitions.settings.note")));
+                .orElse(Note.neutral("definitions.settings.note"));
     }
 
     private Map<String, String> common() {

@@ -179,8 +179,8 @@ final class ImageWorkflow extends FormWorkflow {
     /// @param about the message key of the hint shown while the path is blank or names a file
     private static Note note(StringProperty typed, String about) {
         return typed.get().isBlank() || file(typed).isPresent()
-                ? new Note(Tone.NEUTRAL, Phrase.of(about))
-                : new Note(Tone.DANGER, Phrase.of("definitions.image.file.none"));
+                ? Note.neutral(about)
+                : Note.danger("definitions.image.file.none");
     }
 
     private static Optional<Path> file(StringProperty typed) {
@@ -193,8 +193,8 @@ final class ImageWorkflow extends FormWorkflow {
 
     private Note aliasNote() {
         return isTaken()
-                ? new Note(Tone.DANGER, Phrase.of("definitions.name.taken", alias.get().strip()))
-                : new Note(Tone.NEUTRAL, Phrase.of("definitions.image.alias.note"));
+                ? Note.danger("definitions.name.taken", alias.get().strip())
+                : Note.neutral("definitions.image.alias.note");
     }
 
     private boolean isTaken() {

@@ -321,8 +321,7 @@ final class MemberGrid {
                         .flatMap(column -> check(row, column.key()).stream())
                         .max(Comparator.comparing(MemberValue::verdict));
         if (row.isSilent() && worst.filter(MemberGrid::isWrong).isEmpty()) {
-            return new Note(
-                    Tone.DANGER, Phrase.of("definitions.value.silent", row.member().name()));
+            return Note.danger("definitions.value.silent", row.member().name());
         }
         return worst.map(value ->
                         new Note(

@@ -91,11 +91,11 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
 
     private Note nameNote() {
         if (isTaken()) {
-            return new Note(Tone.DANGER, Phrase.of("definitions.name.taken", name.get().strip()));
+            return Note.danger("definitions.name.taken", name.get().strip());
         }
         return name.get().strip().matches("[^/\\s]*")
                 ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                : new Note(Tone.DANGER, Phrase.of("definitions.pool.name.bad"));
+                : Note.danger("definitions.pool.name.bad");
     }
 
     @Override

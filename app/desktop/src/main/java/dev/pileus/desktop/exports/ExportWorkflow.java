@@ -55,21 +55,21 @@ final class ExportWorkflow extends FormWorkflow {
             form.note(Phrase.of("exports.export.instance"));
         }
         if (inUse) {
-            form.note(() -> new Note(Tone.CAUTION, Phrase.of("exports.export.inUse")));
+            form.note(() -> Note.caution("exports.export.inUse"));
         }
     }
 
     private Note fileNote() {
         var path = TypedPath.parse(file.get());
         if (path.isEmpty()) {
-            return new Note(Tone.DANGER, Phrase.of("exports.file.path"));
+            return Note.danger("exports.file.path");
         }
         return ExportPlan.fault(path.get())
                 .map(fault -> new Note(Tone.DANGER, fault))
                 .orElseGet(() ->
                         exists(path.get())
-                                ? new Note(Tone.CAUTION, Phrase.of("exports.file.exists"))
-                                : new Note(Tone.NEUTRAL, Phrase.of("exports.file.note")));
+                                ? Note.caution("exports.file.exists")
+                                : Note.neutral("exports.file.note"));
     }
 
     private static boolean exists(Path path) {

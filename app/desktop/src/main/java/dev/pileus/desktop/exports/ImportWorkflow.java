@@ -32,7 +32,7 @@ import javafx.scene.layout.VBox;
 /// or volume to import from it.
 final class ImportWorkflow extends FormWorkflow {
     private static final Note NONE = new Note(Tone.NEUTRAL, Phrase.verbatim(""));
-    private static final Note HINT = new Note(Tone.NEUTRAL, Phrase.of("exports.import.note"));
+    private static final Note HINT = Note.neutral("exports.import.note");
 
     private final boolean ofVolume;
     private final ClusterImage image;
@@ -77,10 +77,7 @@ final class ImportWorkflow extends FormWorkflow {
     private void readFile() {
         var typed = file.get();
         var path = TypedPath.parse(typed);
-        fileNote.set(
-                path.isPresent() || typed.isBlank()
-                        ? HINT
-                        : new Note(Tone.DANGER, Phrase.of("exports.file.path")));
+        fileNote.set(path.isPresent() || typed.isBlank() ? HINT : Note.danger("exports.file.path"));
         path.ifPresent(found ->
                 look(
                         "read an archive",
@@ -156,15 +153,13 @@ final class ImportWorkflow extends FormWorkflow {
             return NONE;
         }
         if (ofVolume) {
-            return wanted.matches("[^/\\s]+")
-                    ? NONE
-                    : new Note(Tone.DANGER, Phrase.of("definitions.pool.name.bad"));
+            return wanted.matches("[^/\\s]+") ? NONE : Note.danger("definitions.pool.name.bad");
         }
         if (!InstanceCreation.isName(wanted)) {
-            return new Note(Tone.DANGER, Phrase.of("instances.name.bad"));
+            return Note.danger("instances.name.bad");
         }
         return image.instance(new InstanceKey(project.get(), wanted)).isPresent()
-                ? new Note(Tone.DANGER, Phrase.of("instances.name.taken", wanted))
+                ? Note.danger("instances.name.taken", wanted)
                 : NONE;
     }
 

@@ -102,16 +102,15 @@ final class FormationWorkflow extends FormWorkflow {
                         () ->
                                 NewCluster.canBeCalled(name.get().strip())
                                         ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                                        : new Note(Tone.DANGER, Phrase.of("join.name.bad")),
+                                        : Note.danger("join.name.bad"),
                         name)
                 .section(Phrase.of("formation.address"))
                 .code("formation-address", address, Phrase.of("join.address.prompt"))
                 .note(
                         () ->
                                 isConcrete(address.get().strip())
-                                        ? new Note(
-                                                Tone.NEUTRAL, Phrase.of("formation.address.note"))
-                                        : new Note(Tone.DANGER, Phrase.of("formation.address.bad")),
+                                        ? Note.neutral("formation.address.note")
+                                        : Note.danger("formation.address.bad"),
                         address)
                 .section(Phrase.of("formation.clusterAddress"))
                 .code(
@@ -123,7 +122,7 @@ final class FormationWorkflow extends FormWorkflow {
                                 clusterAddress.get().isBlank()
                                                 || isConcrete(clusterAddress.get().strip())
                                         ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                                        : new Note(Tone.DANGER, Phrase.of("formation.address.bad")),
+                                        : Note.danger("formation.address.bad"),
                         clusterAddress);
         if (!present.hasPool()) {
             form.section(Phrase.of("formation.pool")).select("formation-pool", pool, drivers());
@@ -135,8 +134,7 @@ final class FormationWorkflow extends FormWorkflow {
                             () ->
                                     isInterface(bridge.get().strip())
                                             ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                                            : new Note(
-                                                    Tone.DANGER, Phrase.of("formation.bridge.bad")),
+                                            : Note.danger("formation.bridge.bad"),
                             bridge);
         }
         form.section(Phrase.of("formation.preseed"))

@@ -72,10 +72,7 @@ final class GroupWorkflow extends FormWorkflow {
                 .ticks("group-member", members)
                 .note(
                         () ->
-                                stuck().map(member ->
-                                                new Note(
-                                                        Tone.DANGER,
-                                                        Phrase.of("groups.members.stuck", member)))
+                                stuck().map(member -> Note.danger("groups.members.stuck", member))
                                         .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim(""))),
                         members.values().toArray(ObservableValue<?>[]::new));
     }
@@ -97,7 +94,7 @@ final class GroupWorkflow extends FormWorkflow {
     private Note nameNote() {
         return nameFault()
                 .map(fault -> new Note(Tone.DANGER, fault))
-                .orElse(new Note(Tone.NEUTRAL, Phrase.of("groups.name.note")));
+                .orElse(Note.neutral("groups.name.note"));
     }
 
     private Optional<Phrase> nameFault() {

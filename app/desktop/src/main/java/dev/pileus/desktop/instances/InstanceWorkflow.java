@@ -204,18 +204,18 @@ final class InstanceWorkflow extends FormWorkflow {
         return source.get().isBlank()
                         || source.get().strip().startsWith(PUBLISHED)
                         || typedImage().isPresent()
-                ? new Note(Tone.NEUTRAL, Phrase.of("instances.image.note"))
-                : new Note(Tone.CAUTION, Phrase.of("instances.image.unknown", project.get()));
+                ? Note.neutral("instances.image.note")
+                : Note.caution("instances.image.unknown", project.get());
     }
 
     private Note nameNote() {
         var wanted = name.get().strip();
         if (cluster.instance(new InstanceKey(project.get(), wanted)).isPresent()) {
-            return new Note(Tone.DANGER, Phrase.of("instances.name.taken", wanted));
+            return Note.danger("instances.name.taken", wanted);
         }
         return wanted.isEmpty() || InstanceCreation.isName(wanted)
                 ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                : new Note(Tone.DANGER, Phrase.of("instances.name.bad"));
+                : Note.danger("instances.name.bad");
     }
 
     /// Returns the note on placement: the predicted member if the server chooses, or a warning if
@@ -223,7 +223,7 @@ final class InstanceWorkflow extends FormWorkflow {
     private Note place() {
         var named = cluster.member(target.get());
         if (named.filter(member -> member.condition() != MemberStatus.ONLINE).isPresent()) {
-            return new Note(Tone.CAUTION, Phrase.of("instances.place.away", target.get()));
+            return Note.caution("instances.place.away", target.get());
         }
         var needed = typedImage().map(Image::architecture).orElse(architecture());
         var prediction =
@@ -237,8 +237,8 @@ final class InstanceWorkflow extends FormWorkflow {
 
     private Note settingsNote() {
         return ConfigLines.firstWrong(settings.get())
-                .map(line -> new Note(Tone.DANGER, Phrase.of("instances.settings.bad", line)))
-                .orElse(new Note(Tone.NEUTRAL, Phrase.of("instances.settings.note")));
+                .map(line -> Note.danger("instances.settings.bad", line))
+                .orElse(Note.neutral("instances.settings.note"));
     }
 
     private Map<String, String> config() {

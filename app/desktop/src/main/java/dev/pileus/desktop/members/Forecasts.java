@@ -89,7 +89,7 @@ public final class Forecasts {
         var verdict =
                 unasked.isEmpty()
                         ? plan.verdicts().getFirst()
-                        : new Remark(Tone.CAUTION, Phrase.of("members.remove.ceph.later"));
+                        : Remark.caution("members.remove.ceph.later");
         var evacuation = plan.removal().evacuation();
         var sentences = new ArrayList<Phrase>();
         sentences.add(plan.text("drop"));

@@ -76,17 +76,14 @@ final class InstanceMoveWorkflow extends FormWorkflow {
     private Note note() {
         return image.member(target.get())
                 .map(member ->
-                        new Note(
-                                Tone.NEUTRAL,
-                                Phrase.of(
-                                        "members.move.room",
-                                        image.instancesOn(member.name()).size(),
-                                        member.load()
-                                                .<Phrase>map(load ->
-                                                        new Phrase.Bytes(
-                                                                load.memoryTotal()
-                                                                        - load.memoryUsed()))
-                                                .orElse(Phrase.verbatim("?")))))
+                        Note.neutral(
+                                "members.move.room",
+                                image.instancesOn(member.name()).size(),
+                                member.load()
+                                        .<Phrase>map(load ->
+                                                new Phrase.Bytes(
+                                                        load.memoryTotal() - load.memoryUsed()))
+                                        .orElse(Phrase.verbatim("?"))))
                 .orElseGet(() -> new Note(Tone.DANGER, reason()));
     }
 

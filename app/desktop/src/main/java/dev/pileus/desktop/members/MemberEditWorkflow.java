@@ -170,15 +170,8 @@ final class MemberEditWorkflow extends FormWorkflow {
                         () ->
                                 badLine()
                                         .map(line ->
-                                                new Note(
-                                                        Tone.DANGER,
-                                                        Phrase.of(
-                                                                "members.field.userKeys.bad",
-                                                                line)))
-                                        .orElse(
-                                                new Note(
-                                                        Tone.NEUTRAL,
-                                                        Phrase.of("members.field.userKeys.note"))),
+                                                Note.danger("members.field.userKeys.bad", line))
+                                        .orElse(Note.neutral("members.field.userKeys.note")),
                         userKeys);
     }
 

@@ -10,7 +10,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -92,11 +91,7 @@ final class PlanDialog implements Content, PlanDialogController.Host {
         option.source()
                 .ifPresentOrElse(
                         source -> service.saver().save(source.request(), source.context(), result),
-                        () ->
-                                result.accept(
-                                        new Remark(
-                                                Tone.CAUTION,
-                                                Phrase.of("planfile.unsaved.noRequest"))));
+                        () -> result.accept(Remark.caution("planfile.unsaved.noRequest")));
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.pileus.model.rolling.report.VersionTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -100,9 +99,7 @@ final class VersionPane extends VBox {
         asking = true;
         age.setText(messages.text("rolling.versions.asking"));
         if (list.getItems().isEmpty()) {
-            show(
-                    VersionBoard.EMPTY,
-                    List.of(new Remark(Tone.NEUTRAL, Phrase.of("rolling.versions.asking"))));
+            show(VersionBoard.EMPTY, List.of(Remark.neutral("rolling.versions.asking")));
         }
         var image = context.image().getValue();
         session.call(

@@ -33,10 +33,7 @@ public record ScheduleSummary(ClusterContext context, Entity.Instance instance) 
                         () ->
                                 settings.getValue()
                                         .map(ScheduleSummary::when)
-                                        .orElse(
-                                                new Note(
-                                                        Tone.NEUTRAL,
-                                                        Phrase.of("schedule.silent"))),
+                                        .orElse(Note.neutral("schedule.silent")),
                         settings)
                 .note(
                         () ->

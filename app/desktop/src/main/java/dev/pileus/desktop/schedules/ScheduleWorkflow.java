@@ -8,7 +8,6 @@ import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +56,10 @@ final class ScheduleWorkflow extends FormWorkflow {
         explain(form, SnapshotSettings.SCHEDULE);
         form.note(
                         () ->
-                                new Note(
-                                        Tone.NEUTRAL,
-                                        Phrase.of(
-                                                wanted().isScheduled()
-                                                        ? "schedule.zone"
-                                                        : "schedule.format")),
+                                Note.neutral(
+                                        wanted().isScheduled()
+                                                ? "schedule.zone"
+                                                : "schedule.format"),
                         field(SnapshotSettings.SCHEDULE))
                 .section(Phrase.of("schedule.field.expiry"))
                 .code(

@@ -47,11 +47,7 @@ public record ClientScope(boolean restricted, List<String> projects) {
                         .toList();
         return missing.isEmpty() || !image.isCurrent(UnreadPart.Part.PROJECTS)
                 ? List.of()
-                : List.of(
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of(
-                                        "access.noProject", Phrase.firstOf(missing, NAMED, ", "))));
+                : List.of(Remark.danger("access.noProject", Phrase.firstOf(missing, NAMED, ", ")));
     }
 
     /// Returns a caution if the client could take over the hosts: it has full access, or access to

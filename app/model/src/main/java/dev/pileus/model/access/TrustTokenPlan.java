@@ -40,7 +40,7 @@ public record TrustTokenPlan(
         var obstacles = new ArrayList<>(scope.obstacles(image));
         checkName(image, name).ifPresent(why -> obstacles.add(new Remark(Tone.DANGER, why)));
         if (scope.restricted() && scope.projects().isEmpty()) {
-            obstacles.add(new Remark(Tone.DANGER, Phrase.of("access.chooseProject")));
+            obstacles.add(Remark.danger("access.chooseProject"));
         }
         if (image.server().environment().addresses().isEmpty()) {
             obstacles.add(AccessTexts.remark(Tone.DANGER, "notListening"));

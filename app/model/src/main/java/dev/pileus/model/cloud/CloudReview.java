@@ -172,8 +172,7 @@ public final class CloudReview {
     /// user.
     public Remark saveAnswers(Path file) throws IOException {
         Files.writeString(file, CloudPreseed.write(spec, choices.survey()));
-        return new Remark(
-                Tone.NEUTRAL, Phrase.of("cloud.review.saved", String.valueOf(file.getFileName())));
+        return Remark.neutral("cloud.review.saved", String.valueOf(file.getFileName()));
     }
 
     private static ErasedDisk describe(CloudPlan.Erasure erasure) {
@@ -181,7 +180,7 @@ public final class CloudReview {
         var content =
                 disk.reason()
                         .map(why -> new Remark(Tone.DANGER, NoticeTexts.of(why)))
-                        .orElse(new Remark(Tone.NEUTRAL, Phrase.of("cloud.review.empty")));
+                        .orElse(Remark.neutral("cloud.review.empty"));
         return new ErasedDisk(erasure.member(), disk.path(), DiskTexts.description(disk), content);
     }
 }

@@ -33,7 +33,7 @@ public record ServerRow(
     static ServerRow of(Lookup.Candidate server) {
         var checks =
                 server.problem().isPresent()
-                        ? new Remark(Tone.DANGER, Phrase.of("cloud.check.refused"))
+                        ? Remark.danger("cloud.check.refused")
                         : new Remark(
                                 Tone.ACCENT,
                                 Phrase.of(
@@ -84,13 +84,13 @@ public record ServerRow(
         long warnings = checks.stream().filter(one -> one.level() == Notice.Level.WARNING).count();
         long used = disks.stream().filter(disk -> disk.state() == Disk.State.HOLDS_DATA).count();
         if (errors > 0) {
-            return new Remark(Tone.DANGER, Phrase.of("cloud.check.errors", errors));
+            return Remark.danger("cloud.check.errors", errors);
         }
         if (warnings > 0) {
-            return new Remark(Tone.CAUTION, Phrase.of("cloud.check.warnings", warnings));
+            return Remark.caution("cloud.check.warnings", warnings);
         }
         return used > 0
-                ? new Remark(Tone.CAUTION, Phrase.of("cloud.check.used", used))
+                ? Remark.caution("cloud.check.used", used)
                 : new Remark(Tone.OK, Phrase.of("cloud.check.ready"));
     }
 }

@@ -17,7 +17,6 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,10 +60,10 @@ public record ImportPlan(
         var obstacles = new ArrayList<Remark>();
         if (subject instanceof Entity.Instance(var project, var name)
                 && image.instance(new InstanceKey(project, name)).isPresent()) {
-            obstacles.add(new Remark(Tone.DANGER, Phrase.of("definitions.name.taken", name)));
+            obstacles.add(Remark.danger("definitions.name.taken", name));
         }
         if (!member.isEmpty() && !members(image).contains(member)) {
-            obstacles.add(new Remark(Tone.DANGER, Phrase.of("exports.import.away", member)));
+            obstacles.add(Remark.danger("exports.import.away", member));
         }
         return new ImportPlan(subject, file, pool, member, obstacles, commands);
     }

@@ -68,13 +68,11 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
         return instances.stream()
                 .filter(instance -> !instance.volumes().isEmpty())
                 .map(instance ->
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of(
-                                        "instances.delete.dependent",
-                                        instance.key().title(),
-                                        String.join(", ", instance.volumes()),
-                                        instance.volumes().size())))
+                        Remark.danger(
+                                "instances.delete.dependent",
+                                instance.key().title(),
+                                String.join(", ", instance.volumes()),
+                                instance.volumes().size()))
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -96,13 +95,11 @@ public record InstanceEdit(
         return volumes.isEmpty()
                 ? List.of()
                 : List.of(
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of(
-                                        key() + "dependent",
-                                        name,
-                                        String.join(", ", volumes),
-                                        volumes.size())));
+                        Remark.danger(
+                                key() + "dependent",
+                                name,
+                                String.join(", ", volumes),
+                                volumes.size()));
     }
 
     @Override

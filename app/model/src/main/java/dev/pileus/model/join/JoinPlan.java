@@ -29,7 +29,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         var obstacles =
                 NewCluster.canBeCalled(wanted.name())
                         ? obstacles(wanted.name(), image)
-                        : List.of(new Remark(Tone.DANGER, Phrase.of("join.name.bad")));
+                        : List.of(Remark.danger("join.name.bad"));
         return new JoinPlan(
                 "join.plan.invite.", wanted.name(), new Issue(wanted, issued), obstacles, false);
     }
@@ -43,8 +43,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         var name = wanted.token().serverName();
         var obstacles = new ArrayList<>(obstacles(name, image));
         if (!RemoteJoin.isAddress(wanted.address())) {
-            obstacles.add(
-                    new Remark(Tone.DANGER, Phrase.of("join.plan.badAddress", wanted.address())));
+            obstacles.add(Remark.danger("join.plan.badAddress", wanted.address()));
         }
         var remote = new RemoteJoin(connector, image.server().environment().certificate());
         return new JoinPlan(
@@ -81,7 +80,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
                             Phrase.of("plan.forbidden.detail")));
         }
         return image.member(name).isPresent()
-                ? List.of(new Remark(Tone.DANGER, Phrase.of("join.name.taken", name)))
+                ? List.of(Remark.danger("join.name.taken", name))
                 : List.of();
     }
 

@@ -61,7 +61,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     /// Adds a caution that Ceph may still need the member, since the quorum verdict alone suggests
     /// that it may go down.
     private List<Remark> withCeph(List<Remark> verdicts) {
-        var unasked = new Remark(Tone.CAUTION, Phrase.of("plan.result.ceph", plan.member()));
+        var unasked = Remark.caution("plan.result.ceph", plan.member());
         return ceph && plan.canRun()
                 ? Stream.concat(verdicts.stream(), Stream.of(unasked)).toList()
                 : verdicts;

@@ -58,30 +58,22 @@ final class OutcomeTexts {
         }
         var gone = with(result, InstanceResult.Verdict.GONE);
         if (!gone.isEmpty()) {
-            remarks.add(
-                    new Remark(
-                            Tone.DANGER, Phrase.of("plan.result.gone", names(gone), gone.size())));
+            remarks.add(Remark.danger("plan.result.gone", names(gone), gone.size()));
         }
         var untouched = with(result, InstanceResult.Verdict.NOT_MOVED);
         if (!untouched.isEmpty()) {
-            remarks.add(
-                    new Remark(
-                            Tone.CAUTION,
-                            Phrase.of("plan.result.notMoved", names(untouched), untouched.size())));
+            remarks.add(Remark.caution("plan.result.notMoved", names(untouched), untouched.size()));
         }
         var running = with(result, InstanceResult.Verdict.STILL_RUNS);
         if (!running.isEmpty()) {
-            remarks.add(
-                    new Remark(Tone.CAUTION, Phrase.of("plan.result.stillRuns", placed(running))));
+            remarks.add(Remark.caution("plan.result.stillRuns", placed(running)));
         }
         var elsewhere = with(result, InstanceResult.Verdict.ELSEWHERE);
         if (!elsewhere.isEmpty()) {
-            remarks.add(
-                    new Remark(
-                            Tone.CAUTION, Phrase.of("plan.result.elsewhere", placed(elsewhere))));
+            remarks.add(Remark.caution("plan.result.elsewhere", placed(elsewhere)));
         }
         if (result.isDone() && !result.isChecked()) {
-            remarks.add(new Remark(Tone.CAUTION, Phrase.of("plan.result.unchecked")));
+            remarks.add(Remark.caution("plan.result.unchecked"));
         }
         return remarks;
     }

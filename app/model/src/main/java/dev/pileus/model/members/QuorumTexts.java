@@ -96,7 +96,7 @@ public final class QuorumTexts {
     /// database has 3 voters and survives 1 failure, as now."
     public static Remark change(Quorum before, Quorum after) {
         if (!after.holds() || !before.holds()) {
-            return new Remark(Tone.CAUTION, Phrase.of("plan.quorum.unknown"));
+            return Remark.caution("plan.quorum.unknown");
         }
         int gain = Integer.compare(after.survives(), before.survives());
         var kind =

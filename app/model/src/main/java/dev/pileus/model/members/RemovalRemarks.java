@@ -71,10 +71,7 @@ final class RemovalRemarks {
     List<Remark> cautions() {
         var cautions = new ArrayList<>(plan.ceph().cautions());
         if (!plan.volumesKnown()) {
-            cautions.add(
-                    new Remark(
-                            Tone.CAUTION,
-                            Phrase.of("members.remove.volumes.unknown", removal.member())));
+            cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
         }
         if (removal.answers()) {
             removal.evacuation()
@@ -112,7 +109,7 @@ final class RemovalRemarks {
             onlyCopies().ifPresent(cautions::add);
 
             if (!plan.imagesKnown()) {
-                cautions.add(new Remark(Tone.CAUTION, Phrase.of("members.forget.images.unknown")));
+                cautions.add(Remark.caution("members.forget.images.unknown"));
             }
         }
         return cautions;

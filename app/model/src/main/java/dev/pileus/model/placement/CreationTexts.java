@@ -27,10 +27,10 @@ public final class CreationTexts {
         }
         var destination = prediction.destination();
         if (destination instanceof Destination.NoMemberFits) {
-            return new Remark(Tone.DANGER, Phrase.of("instances.place.none"));
+            return Remark.danger("instances.place.none");
         }
         if (destination.targets().isEmpty()) {
-            return new Remark(Tone.NEUTRAL, Phrase.of("instances.place.unknown"));
+            return Remark.neutral("instances.place.unknown");
         }
         var headline =
                 Phrase.of(

@@ -132,12 +132,7 @@ public final class PlanApplication {
             }
         } catch (IOException unwritable) {
             return Outcome.failed(
-                    List.of(
-                            new Remark(
-                                    Tone.DANGER,
-                                    Phrase.of(
-                                            "planfile.applied.unwritable",
-                                            unwritable.toString()))));
+                    List.of(Remark.danger("planfile.applied.unwritable", unwritable.toString())));
         }
         begun = true;
         var outcome = plan.run(permit, progress);

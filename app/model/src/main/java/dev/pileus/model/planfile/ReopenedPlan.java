@@ -9,7 +9,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +31,8 @@ public record ReopenedPlan(
         var sheet = current.sheet(messages);
         var approval = sheet.approval();
         var saved =
-                new Remark(
-                        Tone.NEUTRAL,
-                        Phrase.of(
-                                "planfile.opened",
-                                new Phrase.FullMoment(application.saved().savedAt())));
+                Remark.neutral(
+                        "planfile.opened", new Phrase.FullMoment(application.saved().savedAt()));
         return new PlanSheet(
                 sheet.title(),
                 sheet.subtitle(),

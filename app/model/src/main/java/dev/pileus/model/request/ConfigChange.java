@@ -8,9 +8,7 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.model.config.ConfigSave;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 
 /// Replaces the writable fields of a member, instance, pool, network, profile, project or image, as
@@ -25,9 +23,7 @@ public sealed interface ConfigChange extends ChangeRequest {
         return new ConfigSave(
                 subject().name(),
                 new ConfigWrite(this),
-                restores
-                        ? List.of(new Remark(Tone.DANGER, Phrase.of("config.plan.restores")))
-                        : List.of());
+                restores ? List.of(Remark.danger("config.plan.restores")) : List.of());
     }
 
     /// Replaces a member's writable fields. Fails if that would change its roles, which needs a

@@ -4,9 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 
 /// The plan of a request that names a volume or a connection which is not known. It cannot run.
@@ -28,7 +26,7 @@ record MissingSubject(String name) implements PlannedChange {
 
     @Override
     public List<Remark> obstacles() {
-        return List.of(new Remark(Tone.DANGER, Phrase.of("plan.missing", name)));
+        return List.of(Remark.danger("plan.missing", name));
     }
 
     @Override

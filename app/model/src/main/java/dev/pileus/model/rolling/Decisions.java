@@ -7,7 +7,6 @@ import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -84,10 +83,7 @@ final class Decisions {
                                 member.name(),
                                 one,
                                 state -> state.end(StepState.Status.SKIPPED, now, why)));
-        draft.note(
-                new Remark(
-                        Tone.CAUTION,
-                        Phrase.of("rollingrun.note.skipped", Names.of(step), member.name())));
+        draft.note(Remark.caution("rollingrun.note.skipped", Names.of(step), member.name()));
         if (step != Step.EVACUATE && steps.contains(Step.RESTORE)) {
             draft.accept(
                     Set.of(

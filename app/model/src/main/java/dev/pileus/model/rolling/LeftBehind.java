@@ -38,13 +38,11 @@ final class LeftBehind {
         run.noout()
                 .forEach(name ->
                         remarks.add(
-                                new Remark(
-                                        Tone.CAUTION,
-                                        Phrase.of(
-                                                run.hasEnded()
-                                                        ? "rollingrun.left.noout"
-                                                        : "rollingrun.left.noout.open",
-                                                name))));
+                                Remark.caution(
+                                        run.hasEnded()
+                                                ? "rollingrun.left.noout"
+                                                : "rollingrun.left.noout.open",
+                                        name)));
         return List.copyOf(remarks);
     }
 
@@ -77,7 +75,7 @@ final class LeftBehind {
             List<Remark> remarks, RunState run, String key, Predicate<MemberRun> concerned) {
         var names = run.members().stream().filter(concerned).map(MemberRun::name).toList();
         if (!names.isEmpty()) {
-            remarks.add(new Remark(Tone.CAUTION, Phrase.of(key, Names.of(names))));
+            remarks.add(Remark.caution(key, Names.of(names)));
         }
     }
 }

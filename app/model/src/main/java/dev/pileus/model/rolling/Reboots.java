@@ -188,8 +188,7 @@ final class Reboots {
                 closed.choices().stream()
                         .filter(choice -> choice != Choice.RESUME)
                         .toArray(Choice[]::new);
-        var reason =
-                new Remark(Tone.DANGER, Phrase.of("rollingrun.manual.notNow", Names.of(names)));
+        var reason = Remark.danger("rollingrun.manual.notNow", Names.of(names));
         return Hold.of(Hold.Kind.MANUAL, names, Step.REBOOT, reason, choices)
                 .with(closed.remarks(), closed.accepts());
     }

@@ -1,8 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -69,10 +67,7 @@ final class RunDriver implements AutoCloseable {
             why = unsaved.remarks();
         } catch (RuntimeException bug) {
             LOG.error("The run broke off", bug);
-            why =
-                    List.of(
-                            new Remark(
-                                    Tone.DANGER, Phrase.of("rollingrun.brokeOff", bug.toString())));
+            why = List.of(Remark.danger("rollingrun.brokeOff", bug.toString()));
         } finally {
             leave(lock, why);
         }

@@ -35,7 +35,7 @@ final class RunMachine implements AutoCloseable {
             return false;
         }
         if (run.pauseRequested() && mayPause(run)) {
-            var reason = new Remark(Tone.NEUTRAL, Phrase.of("rollingrun.hold.requested"));
+            var reason = Remark.neutral("rollingrun.hold.requested");
             return context.hold(
                     Hold.of(Hold.Kind.REQUESTED, List.of(), Step.CHECK, reason, Choice.RESUME));
         }
@@ -209,9 +209,7 @@ final class RunMachine implements AutoCloseable {
                             .allMatch(one -> one.versionBefore().equals(version.get()));
             var note =
                     same
-                            ? new Remark(
-                                    Tone.CAUTION,
-                                    Phrase.of("rollingrun.version.same", version.get()))
+                            ? Remark.caution("rollingrun.version.same", version.get())
                             : new Remark(
                                     Tone.OK, Phrase.of("rollingrun.version.one", version.get()));
             return next(draft -> draft.note(note));

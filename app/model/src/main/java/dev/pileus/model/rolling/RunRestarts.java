@@ -8,7 +8,6 @@ import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -56,11 +55,9 @@ final class RunRestarts {
         return names.isEmpty()
                 ? Stream.empty()
                 : Stream.of(
-                        new Remark(
-                                Tone.CAUTION,
-                                Phrase.of(
-                                        key,
-                                        names.size(),
-                                        Phrase.firstOf(List.copyOf(names), NAMED, ", "))));
+                        Remark.caution(
+                                key,
+                                names.size(),
+                                Phrase.firstOf(List.copyOf(names), NAMED, ", ")));
     }
 }

@@ -64,7 +64,7 @@ public record SchedulePlan(
                 changes.keySet().stream()
                         .filter(key -> !outcome.keys().contains(key))
                         .sorted()
-                        .map(key -> new Remark(Tone.DANGER, Phrase.of("schedule.foreign", key)));
+                        .map(key -> Remark.danger("schedule.foreign", key));
         return Stream.concat(foreign, outcome.faults().stream()).toList();
     }
 

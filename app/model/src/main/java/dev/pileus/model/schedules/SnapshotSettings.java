@@ -131,14 +131,12 @@ public record SnapshotSettings(
             case PATTERN ->
                     value(PATTERN).contains("/") || value(PATTERN).matches(".*%d.*%d.*")
                             ? fault("schedule.pattern.bad")
-                            : new Remark(Tone.NEUTRAL, Phrase.of("schedule.pattern.note"));
+                            : Remark.neutral("schedule.pattern.note");
             default ->
-                    new Remark(
-                            Tone.NEUTRAL,
-                            Phrase.of(
-                                    Flags.isOn(value(STOPPED))
-                                            ? "schedule.stopped.on"
-                                            : "schedule.stopped.off"));
+                    Remark.neutral(
+                            Flags.isOn(value(STOPPED))
+                                    ? "schedule.stopped.on"
+                                    : "schedule.stopped.off");
         };
     }
 
@@ -155,7 +153,7 @@ public record SnapshotSettings(
     private Remark schedule() {
         var entries = CronExpression.entries(value(SCHEDULE));
         if (entries.isEmpty()) {
-            return new Remark(Tone.NEUTRAL, Phrase.of("schedule.alias.never"));
+            return Remark.neutral("schedule.alias.never");
         }
         // Rejects a list of schedules in which a cron expression has commas: Incus and LXD accept
         // it, but split it at every comma and skip the pieces.
@@ -184,8 +182,8 @@ public record SnapshotSettings(
         var text = value(EXPIRY).strip();
         if (text.isEmpty()) {
             return isScheduled()
-                    ? new Remark(Tone.CAUTION, Phrase.of("schedule.expiry.missing"))
-                    : new Remark(Tone.NEUTRAL, Phrase.of("schedule.expiry.note"));
+                    ? Remark.caution("schedule.expiry.missing")
+                    : Remark.neutral("schedule.expiry.note");
         }
         var periods = new LinkedHashMap<String, Phrase>();
         long sum = 0;
@@ -202,14 +200,12 @@ public record SnapshotSettings(
         }
         return sum == 0
                 ? fault("schedule.expiry.zero")
-                : new Remark(
-                        Tone.NEUTRAL,
-                        Phrase.of(
-                                "schedule.expiry.after",
-                                new Phrase.Joined(" ", List.copyOf(periods.values()))));
+                : Remark.neutral(
+                        "schedule.expiry.after",
+                        new Phrase.Joined(" ", List.copyOf(periods.values())));
     }
 
     private static Remark fault(String key) {
-        return new Remark(Tone.DANGER, Phrase.of(key));
+        return Remark.danger(key);
     }
 }

@@ -19,14 +19,11 @@ final class SettingObstacles {
 
     static List<Remark> of(ClusterImage image, List<SettingChange> changes) {
         if (!image.isRead()) {
-            return List.of(new Remark(Tone.DANGER, Phrase.of("settings.obstacle.unread")));
+            return List.of(Remark.danger("settings.obstacle.unread"));
         }
         var quorum = Quorum.of(image);
         if (quorum.state() == Quorum.State.LOST) {
-            return List.of(
-                    new Remark(
-                            Tone.DANGER,
-                            Phrase.of("plan.quorum.lost", quorum.online(), quorum.voters())));
+            return List.of(Remark.danger("plan.quorum.lost", quorum.online(), quorum.voters()));
         }
         var seen = new HashSet<List<String>>();
         var repeated =

@@ -82,7 +82,7 @@ final class JoinPages {
                                     workflow.inputs.groups.values().stream()
                                             .noneMatch(BooleanProperty::get);
                             return none
-                                    ? new Note(Tone.DANGER, Phrase.of("members.field.groups.none"))
+                                    ? Note.danger("members.field.groups.none")
                                     : new Note(Tone.NEUTRAL, Phrase.verbatim(""));
                         },
                         workflow.inputs.groups.values().toArray(BooleanProperty[]::new))
@@ -93,15 +93,13 @@ final class JoinPages {
     private Note storageNote() {
         var name = workflow.inputs.server();
         var key = JoinPlacement.key(name.isEmpty() ? "NAME" : name);
-        return new Note(Tone.NEUTRAL, Phrase.of("join.stored", key));
+        return Note.neutral("join.stored", key);
     }
 
     private Note nameNote() {
         return workflow.isExpected()
-                ? new Note(
-                        Tone.CAUTION,
-                        Phrase.of("join.name.expected", workflow.inputs.name.get().strip()))
-                : new Note(Tone.NEUTRAL, Phrase.of("join.name.note"));
+                ? Note.caution("join.name.expected", workflow.inputs.name.get().strip())
+                : Note.neutral("join.name.note");
     }
 
     private Node join(JoinPage.Join page) {

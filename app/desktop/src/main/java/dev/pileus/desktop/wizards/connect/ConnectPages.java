@@ -103,7 +103,7 @@ final class ConnectPages {
     private Note addressNote() {
         return inputs.addressFault()
                 .map(fault -> new Note(Tone.DANGER, fault))
-                .orElse(new Note(Tone.NEUTRAL, Phrase.of("connect.address.note")));
+                .orElse(Note.neutral("connect.address.note"));
     }
 
     private Node unlock(ConnectPage.Unlock page) {
@@ -162,10 +162,7 @@ final class ConnectPages {
                         () ->
                                 workflow.nameFault(page)
                                         .map(fault -> new Note(Tone.DANGER, fault))
-                                        .orElse(
-                                                new Note(
-                                                        Tone.NEUTRAL,
-                                                        Phrase.of("connect.name.note"))),
+                                        .orElse(Note.neutral("connect.name.note")),
                         inputs.name)
                 .node();
     }

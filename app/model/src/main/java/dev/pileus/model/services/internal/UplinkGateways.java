@@ -65,9 +65,7 @@ public record UplinkGateways(
                 .filter(after -> after.atMost() <= 1 && !before.contains(after))
                 .map(after ->
                         after.atMost() == 0
-                                ? new Remark(
-                                        Tone.DANGER,
-                                        Phrase.of("services.roles.none", after.networkNames()))
+                                ? Remark.danger("services.roles.none", after.networkNames())
                                 : new Remark(
                                         Tone.CAUTION,
                                         Phrase.of("services.roles.one", after.networkNames()),
