@@ -25,6 +25,15 @@ public final class KeyedLocks {
         }
     }
 
+    /// Works as [#alone], but reports an interrupt as a 500 error and keeps the interrupt flag.
+    public void aloneOrFail(long row, Job<RuntimeException> job) {
+        try {
+            alone(row, job);
+        } catch (InterruptedException e) {
+            throw Interrupts.failure("Interrupted");
+        }
+    }
+
     /// Runs the job under the lock of an instance or volume, but skips it if another thread holds
     /// or awaits that lock.
     public <X extends Exception> void unlessBusy(long row, Job<X> job)

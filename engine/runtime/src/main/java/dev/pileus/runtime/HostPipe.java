@@ -1,6 +1,7 @@
 package dev.pileus.runtime;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.Interrupts;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -164,8 +165,7 @@ public final class HostPipe implements AutoCloseable {
                         status, "%s failed: %s".formatted(name, words.isEmpty() ? code : words));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, name + " was interrupted");
+            throw Interrupts.failure(name + " was interrupted");
         }
     }
 

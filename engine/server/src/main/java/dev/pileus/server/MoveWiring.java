@@ -16,7 +16,7 @@ import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.server.InstanceTasks.Work;
+import dev.pileus.domain.Interrupts.Work;
 import java.util.List;
 
 /// Creates the services that move instances between members: migration, evacuation and healing.

@@ -12,7 +12,7 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.SharedOrphans;
 import dev.pileus.domain.volumes.SharedPoolUpkeep;
 import dev.pileus.domain.volumes.VolumeCustody;
-import dev.pileus.server.InstanceTasks.Work;
+import dev.pileus.domain.Interrupts.Work;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 

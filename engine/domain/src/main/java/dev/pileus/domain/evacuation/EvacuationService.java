@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.MemberStateChange;
 import dev.pileus.api.Operation;
 import dev.pileus.database.DatabaseException;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.evacuation.EvacuationPlanner.InstanceEvacuationMode;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
@@ -120,7 +121,7 @@ public final class EvacuationService {
                         progress -> alone(() -> restoration.run(skip, progress))));
     }
 
-    private void alone(Work work) throws InterruptedException {
+    private void alone(Interrupts.Work work) throws InterruptedException {
         recovered.await();
         if (!free.tryAcquire(1, TimeUnit.SECONDS)) {
             throw new ApiException(400, "Cluster member is being evacuated or restored already");
@@ -131,10 +132,5 @@ public final class EvacuationService {
             free.release();
             resumeInterrupted();
         }
-    }
-
-    @FunctionalInterface
-    private interface Work {
-        void run() throws InterruptedException;
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Project;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
@@ -45,12 +46,11 @@ public final class InstanceVolumes {
     /// files are whole. The caller holds the instance's lock.
     public PoolVolume whole(StoredInstance instance) {
         var volume = of(instance);
-        try {
-            volume.replaceWith(volume.temporary(VolumeName.Purpose.RESTORED, instance.id()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The restore was interrupted");
-        }
+        Interrupts.run(
+                "The restore",
+                () ->
+                        volume.replaceWith(
+                                volume.temporary(VolumeName.Purpose.RESTORED, instance.id())));
         return volume;
     }
 

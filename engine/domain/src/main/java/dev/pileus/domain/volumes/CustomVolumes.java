@@ -1,6 +1,7 @@
 package dev.pileus.domain.volumes;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
@@ -37,12 +38,7 @@ public final class CustomVolumes {
     /// restore or refresh. The caller holds the custom volume's lock.
     public PoolVolume whole(StoredVolume volume) {
         var files = of(volume);
-        try {
-            files.replaceWith(restored(volume));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The restore was interrupted");
-        }
+        Interrupts.run("The restore", () -> files.replaceWith(restored(volume)));
         return files;
     }
 

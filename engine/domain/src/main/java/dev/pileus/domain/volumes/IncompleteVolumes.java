@@ -1,6 +1,5 @@
 package dev.pileus.domain.volumes;
 
-import dev.pileus.api.ApiException;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
@@ -51,23 +50,18 @@ public final class IncompleteVolumes {
     /// Creates a new volume's files under its lock and marks it complete. Deletes the volume on
     /// failure.
     void fill(StoredVolume volume, KeyedLocks.Job<RuntimeException> filling) {
-        try {
-            work.alone(
-                    volume.id(),
-                    held -> {
-                        try {
-                            filling.run(held);
-                            database.change(reader ->
-                                    VolumesRepository.whole(VolumesService.again(reader, volume)));
-                        } catch (RuntimeException | InterruptedException e) {
-                            undo(held, volume);
-                            throw e;
-                        }
-                    });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
-        }
+        work.aloneOrFail(
+                volume.id(),
+                held -> {
+                    try {
+                        filling.run(held);
+                        database.change(reader ->
+                                VolumesRepository.whole(VolumesService.again(reader, volume)));
+                    } catch (RuntimeException | InterruptedException e) {
+                        undo(held, volume);
+                        throw e;
+                    }
+                });
         events.publish(
                 LifecycleEvent.of("storage-volume-created", volume.url(here.isClustered()))
                         .in(volume.project()));

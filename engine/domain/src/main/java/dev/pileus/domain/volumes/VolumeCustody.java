@@ -279,17 +279,12 @@ public final class VolumeCustody {
     }
 
     private void alone(long volume, Consumer<StoredVolume> job) {
-        try {
-            work.alone(
-                    volume,
-                    _ ->
-                            job.accept(
-                                    database.readLatest(
-                                            reader -> VolumesService.latest(reader, volume))));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
-        }
+        work.aloneOrFail(
+                volume,
+                _ ->
+                        job.accept(
+                                database.readLatest(
+                                        reader -> VolumesService.latest(reader, volume))));
     }
 
     /// Tells which instances of this member may need their volumes.

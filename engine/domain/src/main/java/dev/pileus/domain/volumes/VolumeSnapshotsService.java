@@ -9,6 +9,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
@@ -249,8 +250,7 @@ public final class VolumeSnapshotsService {
         try {
             alone(which, (_, now) -> restoreAlone(now, name));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
+            throw Interrupts.failure("Interrupted");
         }
     }
 

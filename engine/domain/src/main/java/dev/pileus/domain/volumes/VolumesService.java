@@ -151,7 +151,7 @@ public final class VolumesService {
     public void update(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
         var trial = database.readLatest(reader -> change(reader, which, edit));
         if (trial.resizes() && places.of(which).has(PoolFeature.QUOTAS)) {
-            alone(which, _ -> resize(which, edit));
+            work.aloneOrFail(which.id(), _ -> resize(which, edit));
         } else {
             database.change(reader -> change(reader, which, edit).batch());
         }
@@ -216,17 +216,8 @@ public final class VolumesService {
     /// @throws ApiException 400 if it is in use or the name is invalid, 409 if the name is taken
     public StoredVolume rename(StoredVolume which, String newName) {
         VolumeRules.checkName(newName);
-        alone(which, held -> renameAlone(held, which, newName));
+        work.aloneOrFail(which.id(), held -> renameAlone(held, which, newName));
         return which.at(which.pool(), which.project(), newName);
-    }
-
-    private void alone(StoredVolume volume, KeyedLocks.Job<RuntimeException> job) {
-        try {
-            work.alone(volume.id(), job);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
-        }
     }
 
     private void renameAlone(Held held, StoredVolume which, String newName) {
@@ -252,7 +243,7 @@ public final class VolumesService {
     ///
     /// @throws ApiException 400 if it is in use
     public void delete(StoredVolume which) {
-        alone(which, held -> deleteAlone(held, which));
+        work.aloneOrFail(which.id(), held -> deleteAlone(held, which));
         work.forget(which.id());
     }
 

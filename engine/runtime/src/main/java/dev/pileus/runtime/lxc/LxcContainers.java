@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceState;
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.Containers;
@@ -157,8 +158,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         } catch (IOException e) {
             throw new ApiException(500, "Cannot start the container: " + e.getMessage());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The start was interrupted");
+            throw Interrupts.failure("The start was interrupted");
         }
     }
 
@@ -354,12 +354,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     }
 
     private static ProgramResult run(String tool, HostProgram command, Duration timeout) {
-        try {
-            return command.run(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, tool + " was interrupted");
-        }
+        return Interrupts.call(tool, () -> command.run(timeout));
     }
 
     private HostProgram command(String tool, String handle, String... arguments) {

@@ -2,6 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
@@ -104,8 +105,7 @@ public final class LxcSyntax {
         } catch (IOException e) {
             throw new ApiException(500, "Cannot check raw.lxc: " + e.getMessage());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Checking raw.lxc was interrupted");
+            throw Interrupts.failure("Checking raw.lxc was interrupted");
         }
     }
 

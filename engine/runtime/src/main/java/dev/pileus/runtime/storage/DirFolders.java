@@ -3,6 +3,7 @@ package dev.pileus.runtime.storage;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
@@ -227,8 +228,7 @@ public final class DirFolders implements RootFolders {
                         ended.errors().lines().findFirst().orElse(""));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The deletion was interrupted");
+            throw Interrupts.failure("The deletion was interrupted");
         } finally {
             UNDER_WAY.remove(folder);
         }

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
@@ -86,8 +87,7 @@ public abstract class MountedVolumes implements VolumeDriver {
                 snapshot(volume, snapshot);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The transfer was interrupted");
+            throw Interrupts.failure("The transfer was interrupted");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.runtime.HostProgram;
 import java.time.Duration;
 import java.util.Optional;
@@ -69,11 +70,6 @@ public record StorageTool(String program, String debianPackage) {
                 .ifPresent(why -> {
                     throw new ApiException(500, "Cannot use the storage pool: " + why);
                 });
-        try {
-            return command.run(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, program + " was interrupted");
-        }
+        return Interrupts.call(program, () -> command.run(timeout));
     }
 }

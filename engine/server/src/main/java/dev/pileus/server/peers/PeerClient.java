@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.members.ClusterSettings;
 import dev.pileus.domain.members.Liveness;
@@ -19,6 +20,7 @@ import dev.pileus.server.http.ForwardedCaller;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -98,8 +100,7 @@ public final class PeerClient implements Peers {
             throw new ApiException(
                     500, "failed to notify peer %s: %s".formatted(member.address(), reason(e)));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
+            throw Interrupts.failure("Interrupted");
         }
     }
 
@@ -144,8 +145,7 @@ public final class PeerClient implements Peers {
             throw new ApiException(
                     500, "Cannot copy from member \"%s\": %s".formatted(member.name(), reason(e)));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "Interrupted");
+            throw Interrupts.failure("Interrupted");
         }
     }
 

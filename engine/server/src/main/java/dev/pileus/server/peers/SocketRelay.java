@@ -1,6 +1,7 @@
 package dev.pileus.server.peers;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.server.http.Socket;
 import dev.pileus.server.http.Socket.SocketHandler;
 import dev.pileus.server.http.Socket.SocketMessage;
@@ -181,17 +182,12 @@ final class SocketRelay implements SocketHandler {
             ended.complete(true);
         }
 
-        private void pass(Sending sending) {
+        private void pass(Interrupts.Work sending) {
             try {
                 sending.run();
             } catch (InterruptedException gone) {
                 ended.complete(true);
             }
-        }
-
-        @FunctionalInterface
-        private interface Sending {
-            void run() throws InterruptedException;
         }
     }
 }

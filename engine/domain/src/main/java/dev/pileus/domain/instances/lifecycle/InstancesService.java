@@ -7,6 +7,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
@@ -115,12 +116,9 @@ public final class InstancesService {
     /// @param edit may throw to reject the update; runs again after a conflicting write
     /// @throws ApiException 400 if the result is invalid, 403 if the project forbids it
     public void update(StoredInstance instance, UnaryOperator<InstanceUpdate> edit) {
-        try {
-            work.alone(instance.id(), held -> change(held, instance, edit));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The change was interrupted");
-        }
+        Interrupts.run(
+                "The change",
+                () -> work.alone(instance.id(), held -> change(held, instance, edit)));
         publish("instance-updated", instance.project(), instance.name());
     }
 
@@ -314,8 +312,7 @@ public final class InstancesService {
                         }
                     });
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The deletion was interrupted");
+            throw Interrupts.failure("The deletion was interrupted");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.config.Expiry;
@@ -133,8 +134,7 @@ public final class SnapshotsService {
             InstanceNames.checkSnapshot(name);
             take(instance, name, new NewSnapshot(name, false, null));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, "The snapshot was interrupted");
+            throw Interrupts.failure("The snapshot was interrupted");
         } finally {
             names.free(instance, name);
         }

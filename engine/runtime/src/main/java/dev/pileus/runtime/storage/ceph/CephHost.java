@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.storage.StorageTool;
 import java.nio.file.Files;
@@ -66,8 +67,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
         } catch (ApiException e) {
             throw deadline.passed() ? silence(tool) : e;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(500, tool.program() + " was interrupted");
+            throw Interrupts.failure(tool.program() + " was interrupted");
         }
     }
 
