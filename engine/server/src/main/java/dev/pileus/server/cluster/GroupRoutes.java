@@ -28,8 +28,7 @@ public final class GroupRoutes implements Routes {
         table.get(GROUPS, Access.CLIENT, this::list)
                 .post(GROUPS, Access.TRUSTED, this::create)
                 .get(GROUP, Access.CLIENT, this::show)
-                .put(GROUP, Access.TRUSTED, this::update)
-                .patch(GROUP, Access.TRUSTED, this::update)
+                .putAndPatch(GROUP, Access.TRUSTED, this::update)
                 .post(GROUP, Access.TRUSTED, this::rename)
                 .delete(GROUP, Access.TRUSTED, this::delete);
     }

@@ -56,8 +56,7 @@ public final class MemberRoutes implements Routes {
         table.get(MEMBERS, Access.CLIENT, this::list)
                 .post(MEMBERS, Access.TRUSTED, this::invite)
                 .get(MEMBER, Access.CLIENT, this::show)
-                .put(MEMBER, Access.TRUSTED, this::update)
-                .patch(MEMBER, Access.TRUSTED, this::update)
+                .putAndPatch(MEMBER, Access.TRUSTED, this::update)
                 .post(MEMBER, Access.TRUSTED, this::rename)
                 .delete(MEMBER, Access.TRUSTED, removal::remove)
                 .get(

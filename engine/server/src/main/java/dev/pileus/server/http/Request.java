@@ -135,6 +135,17 @@ public final class Request {
         return project(query);
     }
 
+    /// Requires access to the project that owns the requested objects. A project without profiles,
+    /// images or volumes of its own shows those of the default project, which its restricted
+    /// clients must not change.
+    ///
+    /// @param owner maps the request's project to the owning project
+    public void requireAccessTo(UnaryOperator<String> owner) {
+        if (!caller().mayUse(owner.apply(project()))) {
+            throw new ApiException(403, "not authorized");
+        }
+    }
+
     static String project(QueryParameters query) {
         var project = query.first("project");
         return project.isEmpty() ? "default" : project;

@@ -91,6 +91,10 @@ public final class RouteTable {
             return add("PATCH", path, access, handler);
         }
 
+        public Builder putAndPatch(String path, Access access, RouteHandler handler) {
+            return put(path, access, handler).patch(path, access, handler);
+        }
+
         public Builder delete(String path, Access access, RouteHandler handler) {
             return add("DELETE", path, access, handler);
         }

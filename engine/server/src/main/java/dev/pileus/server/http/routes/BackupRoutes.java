@@ -90,7 +90,7 @@ public final class BackupRoutes implements Routes {
 
     private BiFunction<Request, StoredVolume, ApiResponse> ofVolume(Action action) {
         return (request, volume) -> {
-            VolumeSnapshotRoutes.requireOwn(request, volumes);
+            request.requireAccessTo(volumes::owner);
             return action.handle(request, BackupOwner.of(volume, volumes.url(volume)));
         };
     }

@@ -33,8 +33,7 @@ public final class CertificateRoutes implements Routes {
         table.get(CERTIFICATES, Access.TRUSTED, this::list)
                 .post(CERTIFICATES, Access.PUBLIC, this::add)
                 .get(CERTIFICATE, Access.TRUSTED, this::show)
-                .put(CERTIFICATE, Access.TRUSTED, this::update)
-                .patch(CERTIFICATE, Access.TRUSTED, this::update)
+                .putAndPatch(CERTIFICATE, Access.TRUSTED, this::update)
                 .delete(CERTIFICATE, Access.TRUSTED, this::delete);
     }
 

@@ -32,8 +32,7 @@ public final class ImageAliasRoutes implements Routes {
         table.get(ALIASES, Access.PUBLIC, this::list)
                 .post(ALIASES, Access.PROJECT, this::create)
                 .get(ALIAS, Access.PUBLIC, this::show)
-                .put(ALIAS, Access.PROJECT, this::update)
-                .patch(ALIAS, Access.PROJECT, this::update)
+                .putAndPatch(ALIAS, Access.PROJECT, this::update)
                 .post(ALIAS, Access.PROJECT, this::rename)
                 .delete(ALIAS, Access.PROJECT, this::delete);
     }
@@ -50,7 +49,7 @@ public final class ImageAliasRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         var wanted = request.document(ImageAlias.class);
         aliases.create(request.project(), wanted);
         return ApiResponse.created(url(request, wanted.name()));
@@ -72,21 +71,21 @@ public final class ImageAliasRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         aliases.update(
                 request.project(), request.parameter("name"), request.edit(ImageAliasUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse rename(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         var name = request.document(NewName.class).text();
         aliases.rename(request.project(), request.parameter("name"), name);
         return ApiResponse.created(url(request, name));
     }
 
     private ApiResponse delete(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         aliases.delete(request.project(), request.parameter("name"));
         return ApiResponse.done();
     }
@@ -94,14 +93,6 @@ public final class ImageAliasRoutes implements Routes {
     private boolean maySee(Request request, ImageAlias alias) {
         return request.caller().mayUse(request.project())
                 || images.get(request.project(), alias.target()).isPublic();
-    }
-
-    /// Requires access to the project that owns the images. A project without images of its own
-    /// shows those of the default project, which its restricted clients must not change.
-    private void requireOwn(Request request) {
-        if (!request.caller().mayUse(images.owner(request.project()))) {
-            throw new ApiException(403, "not authorized");
-        }
     }
 
     private static String url(Request request, String alias) {

@@ -50,8 +50,7 @@ public final class ImageRoutes implements Routes {
         table.get(IMAGES, Access.PUBLIC, this::list)
                 .post(IMAGES, Access.PROJECT, this::create)
                 .get(IMAGE, Access.PUBLIC, this::show)
-                .put(IMAGE, Access.PROJECT, this::update)
-                .patch(IMAGE, Access.PROJECT, this::update)
+                .putAndPatch(IMAGE, Access.PROJECT, this::update)
                 .delete(IMAGE, Access.PROJECT, this::delete)
                 .get(IMAGE + "/export", Access.PUBLIC, this::export)
                 .post(IMAGE + "/secret", Access.PROJECT, this::secret)
@@ -74,7 +73,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         return uploads.begin(request);
     }
 
@@ -84,7 +83,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         images.update(
                 request.project(),
                 request.parameter("fingerprint"),
@@ -93,7 +92,7 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         return ApiResponse.accepted(
                 images.delete(request.project(), request.parameter("fingerprint")));
     }
@@ -109,13 +108,13 @@ public final class ImageRoutes implements Routes {
     }
 
     private ApiResponse secret(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         return ApiResponse.accepted(
                 secrets.issue(images.get(request.project(), request.parameter("fingerprint"))));
     }
 
     private ApiResponse refresh(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(images::owner);
         var image = images.get(request.project(), request.parameter("fingerprint"));
         return ApiResponse.accepted(updates.refresh(image.project(), image.fingerprint()));
     }
@@ -139,14 +138,6 @@ public final class ImageRoutes implements Routes {
     private static ApiException unknown(Request request) {
         return new ApiException(
                 404, "Image \"%s\" not found".formatted(request.parameter("fingerprint")));
-    }
-
-    /// Requires access to the project that owns the images. A project without images of its own
-    /// shows those of the default project, which its restricted clients must not change.
-    private void requireOwn(Request request) {
-        if (!request.caller().mayUse(images.owner(request.project()))) {
-            throw new ApiException(403, "not authorized");
-        }
     }
 
     private static String url(Image image) {

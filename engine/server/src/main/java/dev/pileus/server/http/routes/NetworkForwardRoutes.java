@@ -31,8 +31,7 @@ public final class NetworkForwardRoutes implements Routes {
         table.get(FORWARDS, Access.PROJECT, this::list)
                 .post(FORWARDS, Access.TRUSTED, forwarding.byTarget(this::create))
                 .get(FORWARD, Access.PROJECT, this::show)
-                .put(FORWARD, Access.TRUSTED, atItsMember(this::update))
-                .patch(FORWARD, Access.TRUSTED, atItsMember(this::update))
+                .putAndPatch(FORWARD, Access.TRUSTED, atItsMember(this::update))
                 .delete(FORWARD, Access.TRUSTED, atItsMember(this::delete));
     }
 

@@ -34,8 +34,7 @@ public final class NetworkRoutes implements Routes {
         table.get(NETWORKS, Access.PROJECT, this::list)
                 .post(NETWORKS, Access.TRUSTED, this::create)
                 .get(NETWORK, Access.PROJECT, this::show)
-                .put(NETWORK, Access.TRUSTED, this::update)
-                .patch(NETWORK, Access.TRUSTED, this::update)
+                .putAndPatch(NETWORK, Access.TRUSTED, this::update)
                 .post(NETWORK, Access.TRUSTED, this::rename)
                 .delete(NETWORK, Access.TRUSTED, this::delete)
                 .get(NETWORK + "/state", Access.PROJECT, forwarding.byTarget(this::state));

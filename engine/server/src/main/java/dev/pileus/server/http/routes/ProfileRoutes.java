@@ -1,6 +1,5 @@
 package dev.pileus.server.http.routes;
 
-import dev.pileus.api.ApiException;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
@@ -30,8 +29,7 @@ public final class ProfileRoutes implements Routes {
         table.get(PROFILES, Access.PROJECT, this::list)
                 .post(PROFILES, Access.PROJECT, this::create)
                 .get(PROFILE, Access.PROJECT, this::show)
-                .put(PROFILE, Access.PROJECT, this::update)
-                .patch(PROFILE, Access.PROJECT, this::update)
+                .putAndPatch(PROFILE, Access.PROJECT, this::update)
                 .post(PROFILE, Access.PROJECT, this::rename)
                 .delete(PROFILE, Access.PROJECT, this::delete);
     }
@@ -48,7 +46,7 @@ public final class ProfileRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(profiles::owner);
         var wanted = request.document(NewProfile.class);
         profiles.create(request.project(), wanted);
         return ApiResponse.created(Urls.in(request.project(), "profiles", wanted.name()));
@@ -64,31 +62,23 @@ public final class ProfileRoutes implements Routes {
     }
 
     private ApiResponse update(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(profiles::owner);
         profiles.update(
                 request.project(), request.parameter("name"), request.edit(ProfileUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse rename(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(profiles::owner);
         var name = request.document(NewName.class).text();
         profiles.rename(request.project(), request.parameter("name"), name);
         return ApiResponse.created(Urls.in(request.project(), "profiles", name));
     }
 
     private ApiResponse delete(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(profiles::owner);
         profiles.delete(request.project(), request.parameter("name"));
         return ApiResponse.done();
-    }
-
-    /// Requires access to the project that owns the profiles. A project without profiles of its own
-    /// shows those of the default project, which its restricted clients must not change.
-    private void requireOwn(Request request) {
-        if (!request.caller().mayUse(profiles.owner(request.project()))) {
-            throw new ApiException(403, "not authorized");
-        }
     }
 
     private static String url(Profile profile) {

@@ -38,8 +38,7 @@ public final class ProjectRoutes implements Routes {
         table.get(PROJECTS, Access.CLIENT, this::list)
                 .post(PROJECTS, Access.TRUSTED, this::create)
                 .get(PROJECT, Access.CLIENT, this::show)
-                .put(PROJECT, Access.TRUSTED, this::update)
-                .patch(PROJECT, Access.TRUSTED, this::update)
+                .putAndPatch(PROJECT, Access.TRUSTED, this::update)
                 .post(PROJECT, Access.TRUSTED, this::rename)
                 .delete(PROJECT, Access.TRUSTED, this::delete)
                 .get(PROJECT + "/state", Access.CLIENT, this::state);

@@ -35,8 +35,7 @@ public final class SnapshotRoutes implements Routes {
         table.get(SNAPSHOTS, Access.PROJECT, homes.atHome(this::list))
                 .post(SNAPSHOTS, Access.PROJECT, homes.atHome(this::take))
                 .get(SNAPSHOT, Access.PROJECT, homes.atHome(this::show))
-                .put(SNAPSHOT, Access.PROJECT, homes.atHome(this::expire))
-                .patch(SNAPSHOT, Access.PROJECT, homes.atHome(this::expire))
+                .putAndPatch(SNAPSHOT, Access.PROJECT, homes.atHome(this::expire))
                 .post(SNAPSHOT, Access.PROJECT, homes.atHome(this::rename))
                 .delete(SNAPSHOT, Access.PROJECT, homes.atHome(this::delete));
     }

@@ -34,8 +34,7 @@ public final class StoragePoolRoutes implements Routes {
         table.get(POOLS, Access.PROJECT, this::list)
                 .post(POOLS, Access.TRUSTED, this::create)
                 .get(POOL, Access.PROJECT, this::show)
-                .put(POOL, Access.TRUSTED, this::update)
-                .patch(POOL, Access.TRUSTED, this::update)
+                .putAndPatch(POOL, Access.TRUSTED, this::update)
                 .delete(POOL, Access.TRUSTED, this::delete)
                 .get(POOL + "/resources", Access.PROJECT, forwarding.byTarget(this::resources));
     }

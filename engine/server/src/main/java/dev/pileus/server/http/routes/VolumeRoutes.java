@@ -102,7 +102,7 @@ public final class VolumeRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
-        requireOwn(request);
+        request.requireAccessTo(volumes::owner);
         if (BackupUploads.isUpload(request)) {
             return backups.volume(request);
         }
@@ -150,19 +150,19 @@ public final class VolumeRoutes implements Routes {
         if (snapshot.isEmpty()) {
             return update(request, volume);
         }
-        requireOwn(request);
+        request.requireAccessTo(volumes::owner);
         snapshots.restore(volume, snapshot);
         return ApiResponse.done();
     }
 
     private ApiResponse update(Request request, StoredVolume volume) {
-        requireOwn(request);
+        request.requireAccessTo(volumes::owner);
         volumes.update(volume, request.edit(ConfigUpdate.class));
         return ApiResponse.done();
     }
 
     private ApiResponse move(Request request, StoredVolume volume) {
-        requireOwn(request);
+        request.requireAccessTo(volumes::owner);
         var wanted = request.document(VolumePost.class);
         if (wanted.migration()) {
             return copies.send(request, volume, "");
@@ -175,7 +175,7 @@ public final class VolumeRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request, StoredVolume volume) {
-        requireOwn(request);
+        request.requireAccessTo(volumes::owner);
         volumes.delete(volume);
         return ApiResponse.done();
     }
@@ -194,11 +194,5 @@ public final class VolumeRoutes implements Routes {
         return volumes.hasQuota(volume)
                 ? homes.atHome((_, found) -> ApiResponse.of(volumes.state(found))).handle(request)
                 : ApiResponse.of(volumes.state(volume));
-    }
-
-    /// Requires access to the project that owns the volumes. A project without volumes of its own
-    /// shows those of the default project, which its restricted clients must not change.
-    private void requireOwn(Request request) {
-        VolumeSnapshotRoutes.requireOwn(request, volumes);
     }
 }

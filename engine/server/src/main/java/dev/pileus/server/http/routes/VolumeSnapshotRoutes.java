@@ -1,6 +1,5 @@
 package dev.pileus.server.http.routes;
 
-import dev.pileus.api.ApiException;
 import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import dev.pileus.api.VolumeSnapshot.VolumeSnapshotUpdate;
 import dev.pileus.domain.volumes.StoredVolume;
@@ -41,8 +40,7 @@ public final class VolumeSnapshotRoutes implements Routes {
         table.get(SNAPSHOTS, Access.PROJECT, homes.anywhere(this::list))
                 .post(SNAPSHOTS, Access.PROJECT, homes.atHome(this::create))
                 .get(SNAPSHOT, Access.PROJECT, homes.anywhere(this::show))
-                .put(SNAPSHOT, Access.PROJECT, homes.anywhere(this::update))
-                .patch(SNAPSHOT, Access.PROJECT, homes.anywhere(this::update))
+                .putAndPatch(SNAPSHOT, Access.PROJECT, homes.anywhere(this::update))
                 .post(SNAPSHOT, Access.PROJECT, homes.atHome(this::rename))
                 .delete(SNAPSHOT, Access.PROJECT, homes.atHome(this::delete));
     }
@@ -55,7 +53,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse create(Request request, StoredVolume volume) {
-        requireOwn(request, volumes);
+        request.requireAccessTo(volumes::owner);
         return ApiResponse.accepted(
                 snapshots.create(volume, request.document(NewVolumeSnapshot.class)));
     }
@@ -66,7 +64,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse update(Request request, StoredVolume volume) {
-        requireOwn(request, volumes);
+        request.requireAccessTo(volumes::owner);
         var edit = request.edit(VolumeSnapshotUpdate.class);
         // an explicit null removes the expiry, although PATCH otherwise ignores nulls
         var forever = request.document(JsonNode.class).path("expires_at").isNull();
@@ -81,7 +79,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse rename(Request request, StoredVolume volume) {
-        requireOwn(request, volumes);
+        request.requireAccessTo(volumes::owner);
         if (CopyRequests.isMigration(request)) {
             return copies.send(request, volume, request.parameter("snapshot"));
         }
@@ -93,15 +91,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     }
 
     private ApiResponse delete(Request request, StoredVolume volume) {
-        requireOwn(request, volumes);
+        request.requireAccessTo(volumes::owner);
         return ApiResponse.accepted(snapshots.delete(volume, request.parameter("snapshot")));
-    }
-
-    /// Requires access to the project that owns the volumes. A project without volumes of its own
-    /// shows those of the default project, which its restricted clients must not change.
-    static void requireOwn(Request request, VolumesService volumes) {
-        if (!request.caller().mayUse(volumes.owner(request.project()))) {
-            throw new ApiException(403, "not authorized");
-        }
     }
 }

@@ -25,8 +25,7 @@ public final class WarningRoutes implements Routes {
     public void addTo(RouteTable.Builder table) {
         table.get(WARNINGS, Access.TRUSTED, this::list)
                 .get(WARNING, Access.TRUSTED, this::show)
-                .put(WARNING, Access.TRUSTED, this::update)
-                .patch(WARNING, Access.TRUSTED, this::update)
+                .putAndPatch(WARNING, Access.TRUSTED, this::update)
                 .delete(WARNING, Access.TRUSTED, this::delete);
     }
 
