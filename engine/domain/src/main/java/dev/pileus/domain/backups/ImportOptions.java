@@ -84,8 +84,7 @@ public record ImportOptions(
     /// Applies the import overrides to an archived snapshot, but only those that remove a config
     /// key or change a device that the snapshot has. These adapt it to this server.
     InstanceUpdate applyToSnapshot(InstanceUpdate own) {
-        var keys = new TreeMap<>(own.config());
-        keys.keySet().removeIf(key -> "".equals(config.get(key)));
+        var keys = Options.without(own.config(), key -> "".equals(config.get(key)));
         var all = new TreeMap<>(own.devices());
         all.replaceAll((device, before) -> changed(before, devices.getOrDefault(device, Map.of())));
         return own.withConfig(keys).withDevices(all);

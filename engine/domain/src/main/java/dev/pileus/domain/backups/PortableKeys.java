@@ -1,5 +1,6 @@
 package dev.pileus.domain.backups;
 
+import dev.pileus.domain.options.Options;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -26,8 +27,6 @@ public final class PortableKeys {
     }
 
     public static Map<String, String> ofVolume(Map<String, String> config) {
-        var kept = new TreeMap<>(config);
-        kept.keySet().removeIf(OF_POOL.asMatchPredicate());
-        return kept;
+        return Options.without(config, OF_POOL.asMatchPredicate());
     }
 }

@@ -299,11 +299,9 @@ public final class DefinitionsService {
     /// A configuration split into global and member-specific keys.
     record DefinitionKeys(Map<String, String> ofAll, Map<String, String> ofMember) {
         static DefinitionKeys of(DefinitionKind kind, Map<String, String> config) {
-            var ofAll = new TreeMap<>(config);
-            var ofMember = new TreeMap<>(config);
-            ofAll.keySet().removeIf(kind::isMemberSpecific);
-            ofMember.keySet().removeIf(key -> !kind.isMemberSpecific(key));
-            return new DefinitionKeys(ofAll, ofMember);
+            return new DefinitionKeys(
+                    Options.without(config, kind::isMemberSpecific),
+                    Options.only(config, kind::isMemberSpecific));
         }
 
         Map<String, String> all() {

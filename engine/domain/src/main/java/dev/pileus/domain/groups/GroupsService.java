@@ -9,6 +9,7 @@ import dev.pileus.domain.Revision;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.options.Options;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -189,10 +190,7 @@ public final class GroupsService {
     }
 
     private static Map<String, String> config(Map<String, String> wanted) {
-        var present =
-                wanted.entrySet().stream()
-                        .filter(entry -> !entry.getValue().isEmpty())
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        var present = Options.present(wanted);
         GroupConfig.check(present);
         return present;
     }

@@ -3,6 +3,7 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
 import dev.pileus.domain.caller.Caller;
+import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.StoredProject;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -54,13 +55,8 @@ public final class Restrictions {
         if (Caller.current().map(Caller::isUnrestricted).orElse(true)) {
             return wanted;
         }
-        var kept = new TreeMap<>(wanted);
-        kept.keySet().removeIf(SERVER_KEYS.asMatchPredicate());
-        present.forEach((key, value) -> {
-            if (SERVER_KEYS.matcher(key).matches()) {
-                kept.put(key, value);
-            }
-        });
+        var kept = Options.without(wanted, SERVER_KEYS.asMatchPredicate());
+        kept.putAll(Options.only(present, SERVER_KEYS.asMatchPredicate()));
         return kept;
     }
 

@@ -12,12 +12,12 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.groups.GroupMembership;
+import dev.pileus.domain.options.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// Lists, updates and renames cluster members (contract 9). Invalid requests fail with
 /// [ApiException]. Safe for use by many threads.
@@ -230,10 +230,7 @@ public final class MembersService {
 
         /// Returns the entries with non-empty values; 400 if a key or value is invalid.
         static Map<String, String> checked(Map<String, String> wanted) {
-            var present =
-                    wanted.entrySet().stream()
-                            .filter(entry -> !entry.getValue().isEmpty())
-                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            var present = Options.present(wanted);
             present.forEach(MemberConfig::check);
             return present;
         }

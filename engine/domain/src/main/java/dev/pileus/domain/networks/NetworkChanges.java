@@ -59,8 +59,7 @@ final class NetworkChanges {
     /// keys.
     void checkOn(Definition network, DefinitionPart part, UnaryOperator<ConfigUpdate> edit) {
         var config = edited(network, network.config(part), edit);
-        var own = new TreeMap<>(config);
-        own.keySet().removeIf(key -> !NetworkKeys.isMemberSpecific(key));
+        var own = Options.only(config, NetworkKeys::isMemberSpecific);
         if (part.stage() != DefinitionStage.CREATED || own.equals(part.config())) {
             return;
         }

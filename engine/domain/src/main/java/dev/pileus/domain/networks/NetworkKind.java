@@ -11,6 +11,7 @@ import dev.pileus.domain.definitions.DefinitionKind;
 import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
 import dev.pileus.domain.definitions.DefinitionMessages;
 import dev.pileus.domain.networks.NetworksService.NetworkUse;
+import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.Projects;
 import java.util.List;
 import java.util.Map;
@@ -158,9 +159,7 @@ final class NetworkKind implements DefinitionKind {
     }
 
     private static Map<String, String> ofMember(Map<String, String> config) {
-        var own = new TreeMap<>(config);
-        own.keySet().removeIf(key -> !NetworkKeys.isMemberSpecific(key));
-        return own;
+        return Options.only(config, NetworkKeys::isMemberSpecific);
     }
 
     @Override

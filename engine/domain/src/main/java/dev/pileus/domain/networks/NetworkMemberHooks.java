@@ -11,7 +11,6 @@ import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.options.Options;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Lists the network keys that a joining member must supply, checks them on its host, and stores
@@ -42,8 +41,7 @@ public final class NetworkMemberHooks implements MemberHooks {
     }
 
     private void check(Network network, Map<String, String> own) {
-        var config = new TreeMap<>(network.config());
-        config.keySet().removeIf(NetworkKeys::isMemberSpecific);
+        var config = Options.without(network.config(), NetworkKeys::isMemberSpecific);
         Options.present(own)
                 .forEach((key, value) -> {
                     if (NetworkKeys.isMemberSpecific(key)) {

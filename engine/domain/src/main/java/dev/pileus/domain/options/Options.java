@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// The keys that a configuration may have, each with the rule for its value. Immutable.
@@ -51,6 +52,18 @@ public final class Options {
     /// keys are rejected rather than silently ignored.
     public boolean lacks(String key) {
         return !knows(key) && unsupported.matcher(key).matches();
+    }
+
+    /// Returns a sorted, modifiable copy with only the keys that pass the test.
+    public static Map<String, String> only(Map<String, String> config, Predicate<String> keys) {
+        return without(config, keys.negate());
+    }
+
+    /// Returns a sorted, modifiable copy without the keys that pass the test.
+    public static Map<String, String> without(Map<String, String> config, Predicate<String> keys) {
+        var rest = new TreeMap<>(config);
+        rest.keySet().removeIf(keys);
+        return rest;
     }
 
     /// Returns a sorted copy without empty values, which mean that a key is not set.

@@ -97,16 +97,12 @@ final class ProjectOptions {
 
     /// Returns the keys that start with `restricted`.
     static Map<String, String> restrictions(Map<String, String> config) {
-        var restrictions = new TreeMap<>(config);
-        restrictions.keySet().removeIf(key -> !key.startsWith("restricted"));
-        return restrictions;
+        return Options.only(config, key -> key.startsWith("restricted"));
     }
 
     /// Returns the `limits.*` keys, which cap the total usage of a project's objects.
     static Map<String, String> limits(Map<String, String> config) {
-        var limits = new TreeMap<>(config);
-        limits.keySet().removeIf(key -> !key.startsWith("limits."));
-        return limits;
+        return Options.only(config, key -> key.startsWith("limits."));
     }
 
     /// Returns the project's limit for a resource, or -1 if there is none.

@@ -13,6 +13,7 @@ import dev.pileus.domain.definitions.DefinitionKind;
 import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
 import dev.pileus.domain.definitions.DefinitionMessages;
 import dev.pileus.domain.definitions.DefinitionsService;
+import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
@@ -167,8 +168,7 @@ final class PoolKind implements DefinitionKind {
 
     @Override
     public Map<String, String> create(Definition pool, Map<String, String> config) {
-        var own = new TreeMap<>(config);
-        own.keySet().removeIf(key -> !isMemberSpecific(key));
+        var own = Options.only(config, this::isMemberSpecific);
         own.putAll(available(pool.type()).create(pool.name(), config));
         own.values().removeIf(String::isEmpty);
         return own;

@@ -83,8 +83,7 @@ public final class InstanceImport {
                 database.readLatest(
                         reader -> checked(reader, Projects.known(reader, project), imported));
         var isTwin = database.readLatest(reader -> isTwin(reader, own));
-        var config = new TreeMap<>(own.config());
-        config.keySet().removeIf(UNIQUE.and(_ -> isTwin));
+        var config = Options.without(own.config(), UNIQUE.and(_ -> isTwin));
         var isCopy = !config.containsKey("volatile.uuid");
         var wanted =
                 new NewInstance(
@@ -297,8 +296,7 @@ public final class InstanceImport {
     /// values generated for the new instance.
     private static Map<String, String> identity(
             Map<String, String> imported, StoredInstance instance) {
-        var keys = new TreeMap<>(imported);
-        keys.keySet().removeIf(UNIQUE.negate());
+        var keys = Options.only(imported, UNIQUE);
         keys.keySet().retainAll(instance.own().config().keySet());
         keys.put(ImageTemplates.DUE, imported.getOrDefault(ImageTemplates.DUE, ""));
         return keys;

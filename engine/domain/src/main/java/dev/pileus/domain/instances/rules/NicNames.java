@@ -102,13 +102,8 @@ public final class NicNames {
     /// not change these, because the host deletes interfaces by those names.
     public static Map<String, String> keepHostNames(
             Map<String, String> wanted, Map<String, String> present) {
-        var kept = new TreeMap<>(wanted);
-        kept.keySet().removeIf(END.asMatchPredicate());
-        present.forEach((key, value) -> {
-            if (END.matcher(key).matches()) {
-                kept.put(key, value);
-            }
-        });
+        var kept = Options.without(wanted, END.asMatchPredicate());
+        kept.putAll(Options.only(present, END.asMatchPredicate()));
         return kept;
     }
 
