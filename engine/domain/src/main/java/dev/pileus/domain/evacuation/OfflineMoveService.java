@@ -11,14 +11,13 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.moves.MoveService;
 import dev.pileus.domain.moves.SharedMigration;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.domain.placement.Placement.PlacementNeeds;
 import dev.pileus.domain.placement.Placement.PlacementTarget;
 import dev.pileus.domain.placement.PlacementService;
-import dev.pileus.domain.projects.Projects;
 import dev.pileus.scriptlet.PlacementRequest;
 import java.util.List;
 import java.util.Map;
@@ -88,14 +87,7 @@ public final class OfflineMoveService {
     private long choose(StoredInstance instance, PlacementTarget wish, Set<Long> online) {
         var candidates =
                 database.readLatest(reader -> {
-                    var project = Projects.known(reader, instance.project());
-                    Instances.requireTargets(project);
-                    var need =
-                            new PlacementNeeds(
-                                    wish,
-                                    instance.own().architecture(),
-                                    PlacementService.allowedGroups(project),
-                                    Set.of(instance.member()));
+                    var need = MoveService.needs(reader, instance, wish, Set.of(instance.member()));
                     var best = placement.choose(reader, online, need);
                     return placement.hasScriptlet()
                             ? placement.offer(reader, online, need)

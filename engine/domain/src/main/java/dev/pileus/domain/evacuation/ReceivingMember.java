@@ -137,8 +137,6 @@ public final class ReceivingMember {
     ///
     /// @throws ApiException 404 if the instance is not on this member or is still being created
     StoredInstance here(long instance) {
-        return database.readLatest(reader -> Instances.find(reader, instance))
-                .filter(found -> found.member() == here.id() && found.whole())
-                .orElseThrow(() -> new ApiException(404, "Instance not found"));
+        return Instances.resident(database, here.id(), instance);
     }
 }

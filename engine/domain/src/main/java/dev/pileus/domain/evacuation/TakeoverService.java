@@ -111,10 +111,7 @@ public final class TakeoverService {
 
     private void move(Takeover takeover) {
         try {
-            var instance =
-                    database.readLatest(reader -> Instances.find(reader, takeover.instance()))
-                            .filter(found -> found.member() == takeover.source() && found.whole())
-                            .orElseThrow(() -> new ApiException(404, "Instance not found"));
+            var instance = Instances.resident(database, takeover.source(), takeover.instance());
             // Builds the move's database change without writing it, so that an impossible move
             // fails before the offline member is fenced.
             var _ = database.read(reader -> commit(reader, takeover, instance));

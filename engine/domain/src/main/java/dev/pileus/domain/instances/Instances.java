@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
+import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.projects.StoredProject;
 import dev.pileus.domain.storage.SharedPools;
@@ -62,6 +63,15 @@ public final class Instances {
                     404, "The instance has moved to \"%s\"".formatted(now.location()));
         }
         return now;
+    }
+
+    /// Returns the latest record of an instance that is complete and on the given member.
+    ///
+    /// @throws ApiException 404 if there is no such instance
+    public static StoredInstance resident(Database database, long member, long id) {
+        return database.readLatest(reader -> find(reader, id))
+                .filter(found -> found.member() == member && found.whole())
+                .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
     /// Returns the named instance.

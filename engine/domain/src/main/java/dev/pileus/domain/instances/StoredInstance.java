@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
@@ -9,6 +10,7 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Project;
 import dev.pileus.domain.Urls;
+import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.scriptlet.PlacementRequest;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +61,10 @@ public record StoredInstance(
 
     public static String url(String project, String name) {
         return Urls.in(project, "instances", name);
+    }
+
+    public LifecycleEvent event(String action) {
+        return LifecycleEvent.of(action, url()).in(project);
     }
 
     /// Returns a copy without configuration and devices, so that operations waiting for the
@@ -119,6 +125,13 @@ public record StoredInstance(
     public long number(String key) {
         var value = setting(key);
         return value.isEmpty() ? 0 : Long.parseLong(value);
+    }
+
+    /// Throws 400 if the instance's files must not be deleted or replaced.
+    public void requireUnprotected() {
+        if (flag("security.protection.delete")) {
+            throw new ApiException(400, "Instance is protected");
+        }
     }
 
     /// Returns whether the last recorded power state is running.

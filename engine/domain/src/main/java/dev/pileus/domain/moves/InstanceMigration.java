@@ -8,7 +8,6 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
@@ -186,10 +185,7 @@ public final class InstanceMigration {
         }
         tellSettled(instance, target);
         progress.done();
-        events.publish(
-                LifecycleEvent.of("instance-migrated", instance.url())
-                        .in(instance.project())
-                        .with("location", target.name()));
+        events.publish(instance.event("instance-migrated").with("location", target.name()));
     }
 
     /// Restores the name of the source volume after a failed migration, if the instance is still on

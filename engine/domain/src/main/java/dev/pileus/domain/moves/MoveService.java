@@ -6,6 +6,7 @@ import dev.pileus.api.Instance.InstancePost;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Database;
+import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
@@ -191,18 +192,9 @@ public final class MoveService implements InstanceDelivery {
         var wish = placement.hasScriptlet() ? scripted(instance, asked) : asked;
         var online = placement.online();
         var chosen =
-                database.readLatest(reader -> {
-                    var project = Projects.known(reader, instance.project());
-                    Instances.requireTargets(project);
-                    return placement.choose(
-                            reader,
-                            online,
-                            new PlacementNeeds(
-                                    wish,
-                                    instance.own().architecture(),
-                                    PlacementService.allowedGroups(project),
-                                    Set.of(here.id())));
-                });
+                database.readLatest(reader ->
+                        placement.choose(
+                                reader, online, needs(reader, instance, wish, Set.of(here.id()))));
         return known(chosen.name());
     }
 
@@ -211,18 +203,8 @@ public final class MoveService implements InstanceDelivery {
     private PlacementTarget scripted(StoredInstance instance, PlacementTarget asked) {
         var online = placement.online();
         var candidates =
-                database.readLatest(reader -> {
-                    var project = Projects.known(reader, instance.project());
-                    Instances.requireTargets(project);
-                    return placement.offer(
-                            reader,
-                            online,
-                            new PlacementNeeds(
-                                    asked,
-                                    instance.own().architecture(),
-                                    PlacementService.allowedGroups(project),
-                                    Set.of()));
-                });
+                database.readLatest(reader ->
+                        placement.offer(reader, online, needs(reader, instance, asked, Set.of())));
         var chosen =
                 placement.consult(
                         instance.placementRequest(PlacementRequest.Reason.RELOCATION), candidates);
@@ -230,6 +212,18 @@ public final class MoveService implements InstanceDelivery {
             throw new ApiException(400, "Requested target server is the same as current server");
         }
         return chosen.isPresent() ? new PlacementTarget.OnMember(chosen.get().name()) : asked;
+    }
+
+    /// Returns the constraints on a requested move; 403 if the project forbids choosing a target.
+    public static PlacementNeeds needs(
+            Reader reader, StoredInstance instance, PlacementTarget wish, Set<Long> excluded) {
+        var project = Projects.known(reader, instance.project());
+        Instances.requireTargets(project);
+        return new PlacementNeeds(
+                wish,
+                instance.own().architecture(),
+                PlacementService.allowedGroups(project),
+                excluded);
     }
 
     private Member known(String name) {

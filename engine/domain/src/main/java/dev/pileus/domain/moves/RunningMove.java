@@ -75,7 +75,7 @@ public final class RunningMove {
             work.alone(
                     instance.id(),
                     held -> {
-                        var now = resident(instance.id());
+                        var now = Instances.resident(database, here.id(), instance.id());
                         check.accept(now);
                         migration.carry(
                                 held,
@@ -129,7 +129,7 @@ public final class RunningMove {
             work.alone(
                     instance.id(),
                     held -> {
-                        var now = resident(instance.id());
+                        var now = Instances.resident(database, here.id(), instance.id());
                         if (!power.power(now).isUp()) {
                             power.start(held, now);
                         }
@@ -146,7 +146,7 @@ public final class RunningMove {
                 held ->
                         migration.carry(
                                 held,
-                                resident(request.instance()),
+                                Instances.resident(database, here.id(), request.instance()),
                                 member(request.origin()),
                                 MemberPhase.CREATED,
                                 Map.of(Instance.CLUSTER_GROUP, request.group()),
@@ -175,12 +175,6 @@ public final class RunningMove {
         } catch (ApiException e) {
             LOG.warn("{} may be down after an interrupted move: {}", copy.handle(), e.text());
         }
-    }
-
-    private StoredInstance resident(long instance) {
-        return database.readLatest(reader -> Instances.find(reader, instance))
-                .filter(found -> found.member() == here.id() && found.whole())
-                .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
     private Member member(long id) {

@@ -130,9 +130,7 @@ public final class SharedMigration {
 
     /// Returns the lifecycle event of an instance's arrival on a member.
     public static LifecycleEvent migrated(StoredInstance instance, String target) {
-        return LifecycleEvent.of("instance-migrated", instance.url())
-                .in(instance.project())
-                .with("location", target);
+        return instance.event("instance-migrated").with("location", target);
     }
 
     /// Asks a member to release its [StaleMount]s, the leftover mounts of volumes on shared pools,

@@ -243,9 +243,7 @@ public final class CustomVolumeRefresh {
 
         @Override
         public void publishUpdate() {
-            events.publish(
-                    LifecycleEvent.of("storage-volume-updated", volume.url(here.isClustered()))
-                            .in(volume.project()));
+            events.publish(volume.event("storage-volume-updated", here));
         }
 
         private void publish(String action, String snapshot) {

@@ -9,7 +9,6 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
@@ -62,9 +61,7 @@ public final class IncompleteVolumes {
                         throw e;
                     }
                 });
-        events.publish(
-                LifecycleEvent.of("storage-volume-created", volume.url(here.isClustered()))
-                        .in(volume.project()));
+        events.publish(volume.event("storage-volume-created", here));
     }
 
     private void undo(Held held, StoredVolume volume) {

@@ -2,7 +2,9 @@ package dev.pileus.domain.volumes;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
+import dev.pileus.domain.events.LifecycleEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,10 @@ public record StoredVolume(
     public StoredVolume {
         config = Map.copyOf(config);
         snapshots = List.copyOf(snapshots);
+    }
+
+    LifecycleEvent event(String action, ThisMember here) {
+        return LifecycleEvent.of(action, url(here.isClustered())).in(project);
     }
 
     /// Returns whether the member with this ID can use the volume.

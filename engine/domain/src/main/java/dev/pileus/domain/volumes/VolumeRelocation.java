@@ -10,7 +10,6 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.Projects;
@@ -117,10 +116,7 @@ public final class VolumeRelocation {
             release(moved);
             throw e;
         }
-        events.publish(
-                LifecycleEvent.of("storage-volume-renamed", moved.url(here.isClustered()))
-                        .in(moved.project())
-                        .with("old_name", which.name()));
+        events.publish(moved.event("storage-volume-renamed", here).with("old_name", which.name()));
     }
 
     /// Deletes the incomplete row that reserves the target name of a failed move, unless the moved

@@ -15,7 +15,6 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
@@ -262,10 +261,7 @@ public final class VolumeSnapshotsService {
         VolumeMoves.commitRestore(
                 incoming, places.restored(volume), () -> requireNoInstance(volume));
         places.of(volume).replaceWith(places.restored(volume));
-        events.publish(
-                LifecycleEvent.of("storage-volume-restored", volume.url(here.isClustered()))
-                        .in(volume.project())
-                        .with("snapshot", name));
+        events.publish(volume.event("storage-volume-restored", here).with("snapshot", name));
     }
 
     private void requireNoInstance(StoredVolume volume) {
@@ -323,9 +319,6 @@ public final class VolumeSnapshotsService {
     }
 
     private void publish(String action, StoredVolume volume, String snapshot) {
-        events.publish(
-                LifecycleEvent.of(action, volume.url(here.isClustered()))
-                        .in(volume.project())
-                        .with("snapshot", snapshot));
+        events.publish(volume.event(action, here).with("snapshot", snapshot));
     }
 }

@@ -13,7 +13,6 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.VolumeSizes;
@@ -236,7 +235,7 @@ public final class VolumesService {
                     return VolumesRepository.move(volume, wanted);
                 },
                 reader -> VolumesRepository.move(latest(reader, which), which));
-        events.publish(event("storage-volume-renamed", wanted).with("old_name", which.name()));
+        events.publish(wanted.event("storage-volume-renamed", here).with("old_name", which.name()));
     }
 
     /// Deletes a volume of this member, with its snapshots.
@@ -306,10 +305,6 @@ public final class VolumesService {
     }
 
     private void publish(String action, StoredVolume volume) {
-        events.publish(event(action, volume));
-    }
-
-    private LifecycleEvent event(String action, StoredVolume volume) {
-        return LifecycleEvent.of(action, url(volume)).in(volume.project());
+        events.publish(volume.event(action, here));
     }
 }

@@ -5,7 +5,6 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
@@ -109,8 +108,7 @@ public final class InstanceBuilder {
     private void publish(PlacedInstance placed) {
         var instance = placed.instance();
         events.publish(
-                LifecycleEvent.of("instance-created", instance.url())
-                        .in(instance.project())
+                instance.event("instance-created")
                         .with("type", instance.type())
                         .with(
                                 "location",

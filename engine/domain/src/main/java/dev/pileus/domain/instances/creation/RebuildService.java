@@ -8,7 +8,6 @@ import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.ImageTemplates;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.Instances;
@@ -119,8 +118,7 @@ public final class RebuildService {
             throw e;
         }
         filler.swap(instance);
-        events.publish(
-                LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
+        events.publish(instance.event("instance-updated"));
     }
 
     private void requireReplaceable(StoredInstance instance) {
@@ -130,9 +128,7 @@ public final class RebuildService {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance must be stopped to be rebuilt");
         }
-        if (instance.flag("security.protection.delete")) {
-            throw new ApiException(400, "Instance is protected");
-        }
+        instance.requireUnprotected();
     }
 
     private Optional<BaseImage> image(StoredInstance instance, InstanceSource source) {

@@ -76,7 +76,7 @@ public final class InstanceRefresh {
                 VolumeName.Kind.CONTAINER,
                 work,
                 row -> {
-                    var instance = resident(row);
+                    var instance = Instances.resident(database, here.id(), row);
                     return new FoundVolume(
                             volumes.whole(instance),
                             snapshots(instance).stream()
@@ -167,9 +167,7 @@ public final class InstanceRefresh {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance must be stopped to be refreshed");
         }
-        if (instance.flag("security.protection.delete")) {
-            throw new ApiException(400, "Instance is protected");
-        }
+        instance.requireUnprotected();
     }
 
     private void refresh(Held held, StoredInstance original, InstanceSource source)
@@ -189,15 +187,9 @@ public final class InstanceRefresh {
     }
 
     private Target target(long row) {
-        var instance = resident(row);
+        var instance = Instances.resident(database, here.id(), row);
         requireReplaceable(instance);
         return new Target(instance);
-    }
-
-    private StoredInstance resident(long row) {
-        return database.readLatest(reader -> Instances.find(reader, row))
-                .filter(found -> found.member() == here.id() && found.whole())
-                .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
     private List<StoredInstanceSnapshot> snapshots(StoredInstance instance) {
@@ -232,7 +224,7 @@ public final class InstanceRefresh {
 
         @Override
         public void confirm() {
-            requireReplaceable(resident(instance.id()));
+            requireReplaceable(Instances.resident(database, here.id(), instance.id()));
         }
 
         @Override
@@ -258,8 +250,7 @@ public final class InstanceRefresh {
 
         @Override
         public void publishUpdate() {
-            events.publish(
-                    LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
+            events.publish(instance.event("instance-updated"));
         }
 
         private void publish(String action, String snapshot) {

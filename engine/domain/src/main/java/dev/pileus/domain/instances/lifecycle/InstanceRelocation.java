@@ -9,7 +9,6 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.Expansion;
 import dev.pileus.domain.instances.InstanceNames;
@@ -231,21 +230,17 @@ public final class InstanceRelocation {
     /// a creation, since a listener may see only one of the two projects.
     private void publish(StoredInstance from, StoredInstance to) {
         if (!from.project().equals(to.project())) {
-            events.publish(event("instance-deleted", from));
+            events.publish(from.event("instance-deleted"));
             events.publish(
-                    event("instance-created", to)
+                    to.event("instance-created")
                             .with("type", to.type())
                             .with("location", to.location())
                             .with("storage-pool", pool(to)));
         } else if (!from.name().equals(to.name())) {
-            events.publish(event("instance-renamed", to).with("old_name", from.name()));
+            events.publish(to.event("instance-renamed").with("old_name", from.name()));
         } else {
-            events.publish(event("instance-updated", to));
+            events.publish(to.event("instance-updated"));
         }
-    }
-
-    private static LifecycleEvent event(String action, StoredInstance instance) {
-        return LifecycleEvent.of(action, instance.url()).in(instance.project());
     }
 
     private static String pool(StoredInstance instance) {

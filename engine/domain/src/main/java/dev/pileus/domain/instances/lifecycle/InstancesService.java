@@ -320,9 +320,7 @@ public final class InstancesService {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance is running");
         }
-        if (instance.flag("security.protection.delete")) {
-            throw new ApiException(400, "Instance is protected");
-        }
+        instance.requireUnprotected();
     }
 
     private void publish(String action, String project, String name) {

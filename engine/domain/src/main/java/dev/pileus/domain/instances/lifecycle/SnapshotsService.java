@@ -316,10 +316,7 @@ public final class SnapshotsService {
         var restored = volume.temporary(Purpose.RESTORED, instance.id());
         incoming.moveTo(restored);
         volume.replaceWith(restored);
-        events.publish(
-                LifecycleEvent.of("instance-restored", instance.url())
-                        .in(instance.project())
-                        .with("snapshot", name));
+        events.publish(instance.event("instance-restored").with("snapshot", name));
         if (wasUp) {
             power.start(held, database.read(reader -> Instances.latest(reader, instance)));
         }

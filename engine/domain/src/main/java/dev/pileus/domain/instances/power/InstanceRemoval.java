@@ -4,7 +4,6 @@ import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -41,8 +40,7 @@ public final class InstanceRemoval {
         database.change(reader ->
                 InstanceStatements.incomplete(Instances.latestInAnyProject(reader, instance)));
         undo(held, instance);
-        events.publish(
-                LifecycleEvent.of("instance-deleted", instance.url()).in(instance.project()));
+        events.publish(instance.event("instance-deleted"));
     }
 
     /// Deletes an incomplete instance without publishing an event.

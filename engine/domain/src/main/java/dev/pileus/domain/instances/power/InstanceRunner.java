@@ -8,7 +8,6 @@ import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
-import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.ImageTemplates;
@@ -103,12 +102,12 @@ public final class InstanceRunner {
         switch (power(instance)) {
             case FROZEN -> {
                 containers.unfreeze(instance.handle());
-                publish("instance-resumed", instance);
+                events.publish(instance.event("instance-resumed"));
             }
             case RUNNING -> throw new ApiException(400, "The instance is already running");
             case STOPPED, UNKNOWN -> {
                 launch(instance);
-                publish("instance-started", instance);
+                events.publish(instance.event("instance-started"));
             }
         }
         restarted(held);
@@ -251,7 +250,7 @@ public final class InstanceRunner {
             throw new ApiException(400, "The instance is not running");
         }
         containers.freeze(instance.handle());
-        publish("instance-paused", instance);
+        events.publish(instance.event("instance-paused"));
     }
 
     /// Resumes a frozen instance.
@@ -262,7 +261,7 @@ public final class InstanceRunner {
             throw new ApiException(400, "The instance is not frozen");
         }
         containers.unfreeze(instance.handle());
-        publish("instance-resumed", instance);
+        events.publish(instance.event("instance-resumed"));
     }
 
     /// Records that the instance should stay stopped, and publishes the lifecycle event.
@@ -271,7 +270,7 @@ public final class InstanceRunner {
     public void stopped(Held held, StoredInstance instance, boolean asked) {
         setLocalKeys(instance, Map.of(Instance.LAST_POWER, STOPPED));
         restarted(held);
-        publish(asked ? "instance-shutdown" : "instance-stopped", instance);
+        events.publish(instance.event(asked ? "instance-shutdown" : "instance-stopped"));
     }
 
     /// Publishes the `instance-shutdown` lifecycle event for a temporary stop. Keeps the instance's
@@ -282,7 +281,7 @@ public final class InstanceRunner {
         if (recorded.filter(now -> now.ownSetting(Instance.LAST_POWER).equals(RUNNING)).isEmpty()) {
             setLocalKeys(instance, Map.of(Instance.LAST_POWER, RUNNING));
         }
-        publish("instance-shutdown", instance);
+        events.publish(instance.event("instance-shutdown"));
     }
 
     /// Returns whether the instance is running, frozen or only temporarily stopped, and so must be
@@ -378,9 +377,5 @@ public final class InstanceRunner {
 
     private Optional<StoredInstance> reread(StoredInstance instance) {
         return database.read(reader -> InstancesRepository.find(reader, instance.id()));
-    }
-
-    private void publish(String action, StoredInstance instance) {
-        events.publish(LifecycleEvent.of(action, instance.url()).in(instance.project()));
     }
 }
