@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.domain.Interrupts.Work;
 import dev.pileus.domain.evacuation.Evacuation;
 import dev.pileus.domain.evacuation.EvacuationService;
 import dev.pileus.domain.evacuation.ReceivingMember;
@@ -16,7 +17,6 @@ import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.domain.Interrupts.Work;
 import java.util.List;
 
 /// Creates the services that move instances between members: migration, evacuation and healing.

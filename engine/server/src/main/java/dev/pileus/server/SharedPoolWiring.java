@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.domain.Interrupts.Work;
 import dev.pileus.domain.evacuation.HealingService;
 import dev.pileus.domain.evacuation.MemberHealing;
 import dev.pileus.domain.evacuation.OfflineMoveService;
@@ -12,7 +13,6 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.SharedOrphans;
 import dev.pileus.domain.volumes.SharedPoolUpkeep;
 import dev.pileus.domain.volumes.VolumeCustody;
-import dev.pileus.domain.Interrupts.Work;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 

@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -35,8 +36,7 @@ final class StateDirectory implements AutoCloseable {
     static StateDirectory open(Path path) throws IOException {
         requireShort(path.resolve(SOCKET));
         try {
-            Files.createDirectories(path);
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(MODE));
+            FileModes.createDirectory(path, MODE);
         } catch (FileSystemException e) {
             var reason = e.getReason() == null ? "it cannot be made" : e.getReason();
             throw new IOException("cannot keep anything in " + path + ": " + reason, e);

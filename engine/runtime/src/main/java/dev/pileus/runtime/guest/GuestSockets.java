@@ -3,6 +3,7 @@ package dev.pileus.runtime.guest;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.guest.GuestApi;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -11,7 +12,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,8 +51,8 @@ public final class GuestSockets implements AutoCloseable {
     /// @throws ApiException 500 if that fails
     public synchronized void open(String handle, long rootId) {
         try {
-            makeDirectory(folder, "rwx--x--x");
-            makeDirectory(folder.resolve(handle), "rwxr-xr-x");
+            FileModes.createDirectory(folder, "rwx--x--x");
+            FileModes.createDirectory(folder.resolve(handle), "rwxr-xr-x");
             listen(handle, (int) rootId);
         } catch (IOException e) {
             throw new ApiException(500, "Cannot create the guest socket: " + e.getMessage());
@@ -82,7 +82,7 @@ public final class GuestSockets implements AutoCloseable {
         var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             listener.bind(UnixDomainSocketAddress.of(staged));
-            Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rw-------"));
+            FileModes.set(staged, "rw-------");
             Files.setAttribute(staged, OWNER, owner);
             DurableFiles.rename(staged, folder.resolve(handle).resolve(SOCKET));
         } catch (IOException e) {
@@ -91,11 +91,6 @@ public final class GuestSockets implements AutoCloseable {
         }
         listeners.put(handle, listener);
         Thread.ofVirtual().name("guest-socket").start(() -> connections.accept(handle, listener));
-    }
-
-    private static void makeDirectory(Path directory, String mode) throws IOException {
-        Files.createDirectories(directory);
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(mode));
     }
 
     /// Removes the socket of a container that has stopped, if it has one.

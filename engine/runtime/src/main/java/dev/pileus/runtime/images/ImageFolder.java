@@ -8,6 +8,7 @@ import dev.pileus.domain.images.ImageFiles.ImageFile;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.domain.images.ImageManifest;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,8 +52,7 @@ public final class ImageFolder implements ImageFiles {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
         try {
             if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder);
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                FileModes.createDirectory(folder, "rwx------");
             }
             return new ImageUpload(Files.createTempDirectory(folder, INCOMING, owner), false);
         } catch (IOException e) {
@@ -139,7 +139,7 @@ public final class ImageFolder implements ImageFiles {
     }
 
     private static void move(Path from, Path to) throws IOException {
-        Files.setPosixFilePermissions(from, PosixFilePermissions.fromString("rw-------"));
+        FileModes.set(from, "rw-------");
         DurableFiles.replace(from, to);
     }
 

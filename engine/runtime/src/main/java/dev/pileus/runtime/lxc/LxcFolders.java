@@ -1,6 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -140,7 +140,6 @@ final class LxcFolders {
     }
 
     private static void make(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        FileModes.createDirectory(folder, "rwx------");
     }
 }

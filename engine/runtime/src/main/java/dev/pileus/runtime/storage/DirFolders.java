@@ -5,6 +5,7 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
@@ -13,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +53,9 @@ public final class DirFolders implements RootFolders {
     public void make(Path folder) {
         delete(folder);
         try {
-            Files.createDirectories(folder);
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(PASSABLE));
+            FileModes.createDirectory(folder, PASSABLE);
             if (folder.endsWith("rootfs")) {
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+                FileModes.set(folder, "rwxr-xr-x");
             }
         } catch (IOException e) {
             throw refusal("make", folder, e);
@@ -105,8 +104,7 @@ public final class DirFolders implements RootFolders {
     public static void makeParent(Path folder) throws IOException {
         var parent = folder.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
-            Files.createDirectories(parent);
-            Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString(PASSABLE));
+            FileModes.createDirectory(parent, PASSABLE);
         }
     }
 

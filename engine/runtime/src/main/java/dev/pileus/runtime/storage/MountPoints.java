@@ -1,12 +1,12 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,8 +28,7 @@ public final class MountPoints {
         try {
             var parent = Objects.requireNonNull(point.getParent());
             if (!Files.isDirectory(parent)) {
-                Files.createDirectories(parent);
-                Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
+                FileModes.createDirectory(parent, "rwx------");
             }
             Files.createDirectories(point);
         } catch (IOException e) {

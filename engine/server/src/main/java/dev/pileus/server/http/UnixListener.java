@@ -1,5 +1,6 @@
 package dev.pileus.server.http;
 
+import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 
@@ -48,6 +48,6 @@ public final class UnixListener {
                             socket, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .setGroup(group(group, socket.getFileSystem()));
         }
-        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
+        FileModes.set(socket, "rw-rw----");
     }
 }

@@ -3,10 +3,10 @@ package dev.pileus.runtime.network.bridge;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
+import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -161,7 +161,7 @@ final class DhcpHosts {
     /// is world-readable, because dnsmasq drops to an unprivileged user.
     private void write(String name, List<String> lines) throws IOException {
         var draft = Files.write(folder.resolve(name + ".new"), lines);
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+        FileModes.set(draft, "rw-r--r--");
         DurableFiles.rename(draft, folder.resolve(name));
     }
 }

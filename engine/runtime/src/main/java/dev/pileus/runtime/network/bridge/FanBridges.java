@@ -8,12 +8,12 @@ import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
 import dev.pileus.domain.networks.LocalNetwork;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -231,7 +231,7 @@ final class FanBridges implements FanDriver {
             // Replaces the hosts file atomically and makes it world-readable, since dnsmasq reads
             // it as another user.
             var draft = Files.writeString(folder.path().resolve(HOSTS + ".new"), text);
-            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+            FileModes.set(draft, "rw-r--r--");
             DurableFiles.rename(draft, folder.path().resolve(HOSTS));
             new AddressServer(host, folder.path(), network.name()).reload();
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.posix.BtrfsDirectory;
 import dev.pileus.runtime.posix.ErrnoException;
 import dev.pileus.runtime.storage.DirFolders;
@@ -15,9 +16,7 @@ import dev.pileus.runtime.storage.dir.DirVolumes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class BtrfsVolumes extends DirVolumes {
     private static void make(Path path) throws IOException {
         DirFolders.makeParent(path);
         Subvolumes.create(path);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx--x--x"));
+        FileModes.set(path, "rwx--x--x");
     }
 
     @Override

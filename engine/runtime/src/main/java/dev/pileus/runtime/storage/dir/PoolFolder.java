@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.dir;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.storage.DirFolders;
 import dev.pileus.runtime.storage.FileSystemUsage;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /// The directory of a pool whose volumes are its subdirectories, as [DirVolumes] lays them out.
@@ -50,7 +50,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
     /// Creates the parent of the pools in the state directory.
     public void createParent() {
         try {
-            makeFolder(stateDir.resolve(POOLS), PASSABLE);
+            FileModes.createDirectory(stateDir.resolve(POOLS), PASSABLE);
         } catch (IOException e) {
             throw unusable(e);
         }
@@ -64,11 +64,11 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         try {
             if (isInStateDir()) {
                 createParent();
-                makeFolder(path, PASSABLE);
+                FileModes.createDirectory(path, PASSABLE);
             }
             requireEmpty();
             for (var part : PARTS) {
-                makeFolder(path.resolve(part), PRIVATE);
+                FileModes.createDirectory(path.resolve(part), PRIVATE);
             }
             Files.writeString(path.resolve(OWNER), owner());
         } catch (IOException e) {
@@ -174,11 +174,6 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         try (var entries = Files.list(folder)) {
             return entries.findAny().isEmpty();
         }
-    }
-
-    private static void makeFolder(Path folder, String mode) throws IOException {
-        Files.createDirectories(folder);
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(mode));
     }
 
     private ApiException unusable(IOException why) {

@@ -5,13 +5,12 @@ import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.MountedVolumes;
 import dev.pileus.runtime.storage.PathLocks;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -192,8 +191,7 @@ public abstract class LabelledVolumes extends MountedVolumes {
     /// Mounts a new volume, and lets container users traverse its directory without listing it.
     protected final Path prepare(VolumeName volume) {
         try {
-            return Files.setPosixFilePermissions(
-                    mount(volume), PosixFilePermissions.fromString("rwx--x--x"));
+            return FileModes.set(mount(volume), "rwx--x--x");
         } catch (IOException e) {
             throw new ApiException(500, "Cannot set the mode of the volume: " + e.getMessage());
         }
