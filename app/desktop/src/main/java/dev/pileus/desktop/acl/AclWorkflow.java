@@ -3,6 +3,7 @@ package dev.pileus.desktop.acl;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.acl.internal.AclRule;
 import dev.pileus.model.acl.internal.NetworkAcl;
 import dev.pileus.model.acl.internal.NetworkAcl.Direction;
@@ -76,9 +77,9 @@ final class AclWorkflow extends FormWorkflow {
                 .choice(shown, List.of(ingress.choice(form.part()), egress.choice(form.part())))
                 .note(
                         () ->
-                                fault().map(text -> new Form.Note(Tone.DANGER, text))
+                                fault().map(text -> new Note(Tone.DANGER, text))
                                         .orElseGet(() ->
-                                                new Form.Note(
+                                                new Note(
                                                         Tone.NEUTRAL, Phrase.of("acl.rules.note"))),
                         name,
                         ingress.rules(),

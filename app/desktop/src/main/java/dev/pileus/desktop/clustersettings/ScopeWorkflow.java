@@ -3,6 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.access.ClientScope;
 import dev.pileus.model.access.TrustTokenPlan;
 import dev.pileus.model.access.TrustedClient;
@@ -86,7 +87,7 @@ final class ScopeWorkflow extends FormWorkflow {
                     .text("access-name", name, Phrase.verbatim(""))
                     .note(
                             () ->
-                                    new Form.Note(
+                                    new Note(
                                             Tone.DANGER,
                                             nameProblem()
                                                     .filter(_ -> !name.get().isBlank())

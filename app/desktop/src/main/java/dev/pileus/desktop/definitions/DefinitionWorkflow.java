@@ -6,7 +6,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.definitions.DefinitionKeys;
 import dev.pileus.model.definitions.DefinitionRequest;

@@ -4,7 +4,7 @@ import dev.pileus.api.Flags;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.MemberDevices;
 import dev.pileus.model.definitions.MemberValue;

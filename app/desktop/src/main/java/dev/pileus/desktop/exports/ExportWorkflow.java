@@ -2,8 +2,8 @@ package dev.pileus.desktop.exports;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.request.ArchiveRequest;

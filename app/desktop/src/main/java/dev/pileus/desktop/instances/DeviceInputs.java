@@ -3,7 +3,7 @@ package dev.pileus.desktop.instances;
 import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

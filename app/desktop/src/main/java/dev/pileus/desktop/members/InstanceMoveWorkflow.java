@@ -2,8 +2,8 @@ package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.InstanceRequest;

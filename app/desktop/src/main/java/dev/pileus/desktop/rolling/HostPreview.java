@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.HostScript;
@@ -91,7 +92,7 @@ final class HostPreview {
                                         lifetime))
                         .add(own)
                         .add(script)
-                        .note(() -> new Form.Note(Tone.NEUTRAL, exceptions()), inputs.exceptions);
+                        .note(() -> new Note(Tone.NEUTRAL, exceptions()), inputs.exceptions);
         return RollingNodes.styled(page.node());
     }
 

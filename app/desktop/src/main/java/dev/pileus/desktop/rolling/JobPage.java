@@ -4,6 +4,7 @@ import dev.pileus.api.MemberRole;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.rolling.MemberRun;
@@ -84,7 +85,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
                                                 when(Job::reboots, reboot.node()))))
                         .note(
                                 () ->
-                                        new Form.Note(
+                                        new Note(
                                                 Tone.DANGER,
                                                 inputs.limits().isPresent()
                                                         ? RunWords.NOTHING
@@ -156,8 +157,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         if (silent.size() > MOST_SILENT) {
             shown.add(Phrase.more(silent.size() - MOST_SILENT));
         }
-        var note =
-                form().note(() -> new Form.Note(Tone.DANGER, new Phrase.Joined(" ", shown))).node();
+        var note = form().note(() -> new Note(Tone.DANGER, new Phrase.Joined(" ", shown))).node();
         Widgets.show(note, !silent.isEmpty());
         return note;
     }

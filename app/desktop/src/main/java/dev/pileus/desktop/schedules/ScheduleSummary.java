@@ -5,7 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;

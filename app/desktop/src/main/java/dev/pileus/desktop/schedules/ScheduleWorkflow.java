@@ -2,8 +2,8 @@ package dev.pileus.desktop.schedules;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;

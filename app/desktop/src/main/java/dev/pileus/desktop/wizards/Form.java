@@ -60,22 +60,6 @@ public final class Form {
         this.lifetime = lifetime;
     }
 
-    /// A coloured message about the input, such as a validation error.
-    public record Note(Tone tone, Phrase text) {
-        /// Returns a note of one message, whose key and arguments are those of [Phrase#of].
-        public static Note danger(String key, Object... arguments) {
-            return new Note(Tone.DANGER, Phrase.of(key, arguments));
-        }
-
-        public static Note caution(String key, Object... arguments) {
-            return new Note(Tone.CAUTION, Phrase.of(key, arguments));
-        }
-
-        public static Note neutral(String key, Object... arguments) {
-            return new Note(Tone.NEUTRAL, Phrase.of(key, arguments));
-        }
-    }
-
     /// An alternative of [Form#choice], with the form that is shown while it is selected.
     public record Choice<E>(E value, String id, Phrase title, Form content) {}
 

@@ -1,7 +1,6 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.pileus.desktop.wizards.CheckList.Mark;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.join.JoinStep;
 import dev.pileus.model.join.RemoteJoin;

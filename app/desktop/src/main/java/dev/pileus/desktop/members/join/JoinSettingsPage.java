@@ -2,7 +2,7 @@ package dev.pileus.desktop.members.join;
 
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.join.MemberSettings;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -5,7 +5,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.text.Messages;

@@ -6,7 +6,7 @@ import dev.pileus.api.TrustToken;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
