@@ -29,25 +29,18 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
-import dev.pileus.client.Pause;
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.resource.internal.ResourceKind;
-import java.io.FileDescriptor;
 import java.io.IOException;
-import java.nio.channels.AsynchronousFileChannel;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javax.net.ssl.KeyManager;
@@ -67,11 +60,6 @@ class HouseRulesTest {
                     .or(resideInAPackage("dev.pileus.desktop.."))
                     .or(resideInAPackage("dev.pileus.command.."))
                     .and(not(named("Capabilities").or(named("ServerRules"))));
-
-    /// The classes that must use the plumbing of `engine/base`.
-    private static final DescribedPredicate<JavaClass> ABOVE_BASE =
-            JavaClass.Predicates.resideOutsideOfPackages(
-                    "dev.pileus.base..", "dev.pileus.testkit..");
 
     /// Fails for a module that the POM of this one does not depend on.
     @ArchTest
@@ -338,49 +326,7 @@ class HouseRulesTest {
                     .should(liveInANullMarkedPackage())
                     .because("only then does NullAway guard them");
 
-    /// The exceptions pace their work, and end it with an `InterruptedException`.
-    @ArchTest
-    static final ArchRule nothingSleeps =
-            noClasses()
-                    .that(ABOVE_BASE)
-                    .and(not(named("Repeater|InstanceSupervisor|HostProcess")))
-                    .should()
-                    .accessTargetWhere(
-                            member(Thread.class, "sleep")
-                                    .or(member(TimeUnit.class, "sleep"))
-                                    .or(member(LockSupport.class, "parkNanos|parkUntil"))
-                                    .or(member(Pause.class, "of")))
-                    .because("events are awaited, and Retry polls where there are none");
-
-    /// The exceptions change a device or an open file in place.
-    @ArchTest
-    static final ArchRule oneDurableWrite =
-            noClasses()
-                    .that(ABOVE_BASE)
-                    .and(not(named("OsdDisk|DiskClaims|TornTail|SftpSession|GuestChannel")))
-                    .should()
-                    .accessTargetWhere(
-                            member(FileChannel.class, "force")
-                                    .or(member(AsynchronousFileChannel.class, "force"))
-                                    .or(member(FileDescriptor.class, "sync"))
-                                    .or(member(StandardCopyOption.class, "ATOMIC_MOVE")))
-                    .because(
-                            "DurableFiles knows what to sync, in which order, and on which systems");
-
-    /// The exceptions stream to a running process, give it the terminal, or leave it running.
-    @ArchTest
-    static final ArchRule oneRunnerOfPrograms =
-            noClasses()
-                    .that(ABOVE_BASE)
-                    .and(not(named("HostPipe|LockedMount|EditCommand|MemberProcess")))
-                    .should()
-                    .accessTargetWhere(
-                            member(ProcessBuilder.class, "start.*")
-                                    .or(member(Runtime.class, "exec")))
-                    .because(
-                            "Subprocess drains both pipes, reports a cut output and leaks no process");
-
-    private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
+    static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
         return DescribedPredicate.describe(
                 owner.getSimpleName() + "." + names,
                 access ->
@@ -388,7 +334,7 @@ class HouseRulesTest {
                                 && access.getName().matches(names));
     }
 
-    private static DescribedPredicate<JavaClass> named(String names) {
+    static DescribedPredicate<JavaClass> named(String names) {
         return DescribedPredicate.describe(
                 "are " + names, type -> type.getName().matches(".*[.$](" + names + ")(\\$.*)?"));
     }

@@ -1,0 +1,71 @@
+package dev.pileus.tooling;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static dev.pileus.tooling.HouseRulesTest.member;
+import static dev.pileus.tooling.HouseRulesTest.named;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.pileus.client.Pause;
+import java.io.FileDescriptor;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/// Keeps each job of `engine/base` in its one class.
+@AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
+class PlumbingRulesTest {
+    /// The classes that must use the plumbing of `engine/base`.
+    private static final DescribedPredicate<JavaClass> ABOVE_BASE =
+            JavaClass.Predicates.resideOutsideOfPackages(
+                    "dev.pileus.base..", "dev.pileus.testkit..");
+
+    /// The exceptions pace their work, and end it with an `InterruptedException`.
+    @ArchTest
+    static final ArchRule nothingSleeps =
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("Repeater|InstanceSupervisor|HostProcess")))
+                    .should()
+                    .accessTargetWhere(
+                            member(Thread.class, "sleep")
+                                    .or(member(TimeUnit.class, "sleep"))
+                                    .or(member(LockSupport.class, "parkNanos|parkUntil"))
+                                    .or(member(Pause.class, "of")))
+                    .because("events are awaited, and Retry polls where there are none");
+
+    /// The exceptions change a device or an open file in place.
+    @ArchTest
+    static final ArchRule oneDurableWrite =
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("OsdDisk|DiskClaims|TornTail|SftpSession|GuestChannel")))
+                    .should()
+                    .accessTargetWhere(
+                            member(FileChannel.class, "force")
+                                    .or(member(AsynchronousFileChannel.class, "force"))
+                                    .or(member(FileDescriptor.class, "sync"))
+                                    .or(member(StandardCopyOption.class, "ATOMIC_MOVE")))
+                    .because(
+                            "DurableFiles knows what to sync, in which order, and on which systems");
+
+    /// The exceptions stream to a running process, give it the terminal, or leave it running.
+    @ArchTest
+    static final ArchRule oneRunnerOfPrograms =
+            noClasses()
+                    .that(ABOVE_BASE)
+                    .and(not(named("HostPipe|LockedMount|EditCommand|MemberProcess")))
+                    .should()
+                    .accessTargetWhere(
+                            member(ProcessBuilder.class, "start.*")
+                                    .or(member(Runtime.class, "exec")))
+                    .because(
+                            "Subprocess drains both pipes, reports a cut output and leaks no process");
+}
