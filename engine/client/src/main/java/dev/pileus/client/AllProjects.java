@@ -25,6 +25,15 @@ record AllProjects(Calls calls) {
         }
     }
 
+    /// Lists a top-level collection as [#orByProject] does.
+    <T> List<T> list(String collection, Class<T> type, Supplier<List<T>> byProject) {
+        var request =
+                ApiRequest.of("GET", collection)
+                        .query("recursion", "1")
+                        .query("all-projects", "true");
+        return orByProject(() -> calls.send(request).listOf(type), byProject);
+    }
+
     /// Lists the entities of a kind that is never shared between projects, with one request per
     /// project.
     <T> List<T> own(Function<String, List<T>> read) {

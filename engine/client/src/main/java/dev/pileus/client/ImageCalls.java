@@ -41,7 +41,7 @@ public final class ImageCalls {
     /// Lists the images of all projects; only those of the default project on servers without
     /// `all-projects` support (LXD 5.0).
     public List<Image> listAll() {
-        return AllProjects.orByProject(this::listAtOnce, this::listByProject);
+        return new AllProjects(calls).list("images", Image.class, this::listByProject);
     }
 
     /// Lists the images of all projects that the client may see, with one request per project.
@@ -51,14 +51,6 @@ public final class ImageCalls {
                         "features.images",
                         (asked, owner) -> list(asked).stream().map(one -> one.in(owner)).toList(),
                         Image::fingerprint);
-    }
-
-    private List<Image> listAtOnce() {
-        return calls.send(
-                        ApiRequest.of("GET", "images")
-                                .query("recursion", "1")
-                                .query("all-projects", "true"))
-                .listOf(Image.class);
     }
 
     /// Returns the members that store each image, by fingerprint. Needs `image_locations`.

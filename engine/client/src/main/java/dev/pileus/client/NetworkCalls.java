@@ -23,7 +23,7 @@ public final class NetworkCalls {
     /// Lists the networks of all projects; only those of the default project on servers without
     /// `all-projects` support (LXD 5.0).
     public List<Network> listAll() {
-        return AllProjects.orByProject(this::listAtOnce, this::listByProject);
+        return new AllProjects(calls).list("networks", Network.class, this::listByProject);
     }
 
     /// Lists the networks of all projects that the client may see, with one request per project.
@@ -33,14 +33,6 @@ public final class NetworkCalls {
                         "features.networks",
                         (asked, owner) -> list(asked).stream().map(one -> one.in(owner)).toList(),
                         Network::name);
-    }
-
-    private List<Network> listAtOnce() {
-        return calls.send(
-                        ApiRequest.of("GET", "networks")
-                                .query("recursion", "1")
-                                .query("all-projects", "true"))
-                .listOf(Network.class);
     }
 
     public Versioned<Network> get(String project, String name) {

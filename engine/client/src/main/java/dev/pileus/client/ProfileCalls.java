@@ -20,7 +20,7 @@ public final class ProfileCalls {
     /// Lists the profiles of all projects; only those of the default project on servers without
     /// `all-projects` support (LXD 5.0).
     public List<Profile> listAll() {
-        return AllProjects.orByProject(this::listAtOnce, this::listByProject);
+        return new AllProjects(calls).list("profiles", Profile.class, this::listByProject);
     }
 
     /// Lists the profiles of all projects that the client may see, with one request per project.
@@ -30,14 +30,6 @@ public final class ProfileCalls {
                         "features.profiles",
                         (asked, owner) -> list(asked).stream().map(one -> one.in(owner)).toList(),
                         Profile::name);
-    }
-
-    private List<Profile> listAtOnce() {
-        return calls.send(
-                        ApiRequest.of("GET", "profiles")
-                                .query("recursion", "1")
-                                .query("all-projects", "true"))
-                .listOf(Profile.class);
     }
 
     public void create(String project, NewProfile profile) {
