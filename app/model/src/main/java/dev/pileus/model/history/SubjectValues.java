@@ -8,7 +8,6 @@ import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.resource.internal.CollectionKind;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
@@ -119,35 +118,23 @@ record SubjectValues<T>(
                 .toList();
     }
 
-    private static <S extends Subject, T> SubjectValues<T> ofCollection(
-            CollectionKind<S, T, ?> kind) {
-        return new SubjectValues<>(
-                Kind.OTHER,
-                kind::hasPath,
-                image -> kind.doubt(image).isEmpty(),
-                kind::in,
-                one -> {
-                    var subject = kind.subject(one);
-                    return HistorySubject.keyed(
-                            Kind.OTHER, subject.project(), String.join("/", kind.path(subject)));
-                },
-                one -> flat(kind.fields(one)));
-    }
-
-    private static <T> Optional<SubjectValues<T>> of(ResourceKind<?, T, ?> resource) {
-        if (resource instanceof CollectionKind<?, T, ?> collection) {
-            return Optional.of(ofCollection(collection));
-        }
+    private static <S extends Subject, T> Optional<SubjectValues<T>> of(
+            ResourceKind<S, T, ?> resource) {
         var kind = HistorySubject.kindOf(resource.descriptor().collection());
-        Function<T, Subject> subject = resource::subject;
+        Function<S, HistorySubject> subject =
+                one -> {
+                    var name =
+                            kind == Kind.OTHER ? String.join("/", resource.path(one)) : one.name();
+                    return HistorySubject.keyed(kind, one.project(), name);
+                };
         return resource.history()
                 .map(fields ->
-                        new SubjectValues<>(
+                        new SubjectValues<T>(
                                 kind,
-                                resource.descriptor().part(),
+                                name -> kind != Kind.OTHER || resource.hasPath(name),
+                                image -> resource.doubt(image).isEmpty(),
                                 resource::in,
-                                subject.andThen(one ->
-                                        HistorySubject.keyed(kind, one.project(), one.name())),
+                                subject.compose(resource::subject),
                                 fields.andThen(SubjectValues::flat)));
     }
 

@@ -2,7 +2,6 @@ package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -17,18 +16,6 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
         extends SharedKind<S, T, U> {
     /// Returns the API extension that introduced the collection.
     String extension();
-
-    Class<T> type();
-
-    /// Returns the segments of a resource's path below `/1.0`.
-    default List<String> path(S subject) {
-        return List.of(descriptor().collection(), subject.name());
-    }
-
-    /// Returns whether a path below `/1.0/` is that of a resource of this kind.
-    default boolean hasPath(String path) {
-        return path.matches((descriptor().collection() + "/*").replace("*", "[^/]+"));
-    }
 
     @Override
     default boolean isSupported(ClusterImage image) {
@@ -56,11 +43,6 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
                         .listByProject(path, descriptor().feature(), type(), this::subject);
     }
 
-    @Override
-    default Versioned<T> get(ServerApi server, S subject) {
-        return server.collections().get(path(subject), subject.project(), type());
-    }
-
     default void create(ServerApi server, S subject, U content) {
         var path = path(subject);
         ObjectNode entry = Json.mapper().valueToTree(content);
@@ -69,15 +51,5 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
                         path.subList(0, path.size() - 1),
                         subject.project(),
                         entry.put("name", path.getLast()));
-    }
-
-    @Override
-    default void update(ServerApi server, S subject, U update, String etag) {
-        server.collections().update(path(subject), subject.project(), update, etag);
-    }
-
-    @Override
-    default void delete(ServerApi server, S subject) {
-        server.collections().delete(path(subject), subject.project());
     }
 }

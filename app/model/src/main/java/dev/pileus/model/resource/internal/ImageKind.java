@@ -3,7 +3,6 @@ package dev.pileus.model.resource.internal;
 import dev.pileus.api.Image;
 import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -13,19 +12,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// An image, which can be deleted while instances made from it exist.
-public final class ImageKind implements EntityKind<Entity.Image, Image, ImageUpdate> {
-    ImageKind() {}
-
-    @Override
-    public Descriptor<Entity.Image, ImageUpdate> descriptor() {
-        return new Descriptor<>(
-                Entity.Image.class,
-                ImageUpdate.class,
-                "image",
-                "images",
-                "image",
-                UnreadPart.Part.IMAGES,
-                "features.images");
+public final class ImageKind extends EntityKind<Entity.Image, Image, ImageUpdate> {
+    ImageKind() {
+        super(
+                new Descriptor<>(
+                        Entity.Image.class,
+                        ImageUpdate.class,
+                        "image",
+                        "images",
+                        "image",
+                        UnreadPart.Part.IMAGES,
+                        "features.images"),
+                Image.class,
+                Image::writable,
+                ClusterDefinitions::images,
+                ClientSource::images);
     }
 
     @Override
@@ -34,23 +35,8 @@ public final class ImageKind implements EntityKind<Entity.Image, Image, ImageUpd
     }
 
     @Override
-    public ImageUpdate writable(Image image) {
-        return image.writable();
-    }
-
-    @Override
-    public List<Image> in(ClusterDefinitions definitions) {
-        return definitions.images();
-    }
-
-    @Override
-    public List<Image> list(ServerApi server) {
-        return new ClientSource(server).images();
-    }
-
-    @Override
-    public Versioned<Image> get(ServerApi server, Entity.Image subject) {
-        return server.images().get(subject.project(), subject.fingerprint());
+    public List<String> path(Entity.Image subject) {
+        return List.of(descriptor().collection(), subject.fingerprint());
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.api.Project;
-import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -20,59 +18,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// A network, and what its edit does to instances.
-public final class ManagedNetworkKind
-        implements EntityKind<Entity.Network, Network, ConfigUpdate>,
-                SharedKind<Entity.Network, Network, ConfigUpdate> {
+public final class ManagedNetworkKind extends EntityKind<Entity.Network, Network, ConfigUpdate>
+        implements SharedKind<Entity.Network, Network, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile("user\\..*|dns\\.(domain|search|zone\\..*)|ipv[46]\\.dhcp\\.expiry");
 
-    ManagedNetworkKind() {}
-
-    @Override
-    public Descriptor<Entity.Network, ConfigUpdate> descriptor() {
-        return new Descriptor<>(
-                Entity.Network.class,
-                ConfigUpdate.class,
-                "network",
-                "networks",
-                "network",
-                UnreadPart.Part.NETWORKS,
-                "features.networks");
+    ManagedNetworkKind() {
+        super(
+                new Descriptor<>(
+                        Entity.Network.class,
+                        ConfigUpdate.class,
+                        "network",
+                        "networks",
+                        "network",
+                        UnreadPart.Part.NETWORKS,
+                        "features.networks"),
+                Network.class,
+                Network::writable,
+                ClusterDefinitions::networks,
+                ClientSource::networks);
     }
 
     @Override
     public Entity.Network subject(Network network) {
         return new Entity.Network(network.project(), network.name());
-    }
-
-    @Override
-    public ConfigUpdate writable(Network network) {
-        return network.writable();
-    }
-
-    @Override
-    public List<Network> in(ClusterDefinitions definitions) {
-        return definitions.networks();
-    }
-
-    @Override
-    public List<Network> list(ServerApi server) {
-        return new ClientSource(server).networks();
-    }
-
-    @Override
-    public Versioned<Network> get(ServerApi server, Entity.Network subject) {
-        return server.networks().get(subject.project(), subject.name());
-    }
-
-    @Override
-    public void update(ServerApi server, Entity.Network subject, ConfigUpdate update, String etag) {
-        server.networks().update(subject.project(), subject.name(), update, etag);
-    }
-
-    @Override
-    public void delete(ServerApi server, Entity.Network subject) {
-        server.networks().delete(subject.project(), subject.name());
     }
 
     @Override

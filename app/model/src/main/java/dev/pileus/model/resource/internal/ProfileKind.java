@@ -5,7 +5,6 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.resource.internal.SharedConfig.Field;
 import dev.pileus.model.resource.internal.SharedConfig.Section;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
@@ -22,55 +21,30 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// A profile, and what its edit does to instances.
-public final class ProfileKind
-        implements EntityKind<Entity.Profile, Profile, ProfileUpdate>,
-                SharedKind<Entity.Profile, Profile, ProfileUpdate> {
+public final class ProfileKind extends EntityKind<Entity.Profile, Profile, ProfileUpdate>
+        implements SharedKind<Entity.Profile, Profile, ProfileUpdate> {
     /// Matches the device keys that servers change without detaching the device.
     private static final Pattern LIVE = Pattern.compile("(limits|user)\\..*|size(\\.state)?");
 
-    ProfileKind() {}
-
-    @Override
-    public Descriptor<Entity.Profile, ProfileUpdate> descriptor() {
-        return new Descriptor<>(
-                Entity.Profile.class,
-                ProfileUpdate.class,
-                "profile",
-                "profiles",
-                "profile",
-                UnreadPart.Part.PROFILES,
-                "features.profiles");
+    ProfileKind() {
+        super(
+                new Descriptor<>(
+                        Entity.Profile.class,
+                        ProfileUpdate.class,
+                        "profile",
+                        "profiles",
+                        "profile",
+                        UnreadPart.Part.PROFILES,
+                        "features.profiles"),
+                Profile.class,
+                Profile::writable,
+                ClusterDefinitions::profiles,
+                ClientSource::profiles);
     }
 
     @Override
     public Entity.Profile subject(Profile profile) {
         return new Entity.Profile(profile.project(), profile.name());
-    }
-
-    @Override
-    public ProfileUpdate writable(Profile profile) {
-        return profile.writable();
-    }
-
-    @Override
-    public List<Profile> in(ClusterDefinitions definitions) {
-        return definitions.profiles();
-    }
-
-    @Override
-    public List<Profile> list(ServerApi server) {
-        return new ClientSource(server).profiles();
-    }
-
-    @Override
-    public Versioned<Profile> get(ServerApi server, Entity.Profile subject) {
-        return server.profiles().get(subject.project(), subject.name());
-    }
-
-    @Override
-    public void update(
-            ServerApi server, Entity.Profile subject, ProfileUpdate update, String etag) {
-        server.profiles().update(subject.project(), subject.name(), update, etag);
     }
 
     @Override

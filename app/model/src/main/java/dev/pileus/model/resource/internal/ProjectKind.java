@@ -3,7 +3,6 @@ package dev.pileus.model.resource.internal;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -14,44 +13,26 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A project.
-public final class ProjectKind implements EntityKind<Entity.Project, Project, ConfigUpdate> {
-    ProjectKind() {}
-
-    @Override
-    public Descriptor<Entity.Project, ConfigUpdate> descriptor() {
-        return new Descriptor<>(
-                Entity.Project.class,
-                ConfigUpdate.class,
-                "project",
-                "projects",
-                "project",
-                UnreadPart.Part.PROJECTS,
-                "");
+public final class ProjectKind extends EntityKind<Entity.Project, Project, ConfigUpdate> {
+    ProjectKind() {
+        super(
+                new Descriptor<>(
+                        Entity.Project.class,
+                        ConfigUpdate.class,
+                        "project",
+                        "projects",
+                        "project",
+                        UnreadPart.Part.PROJECTS,
+                        ""),
+                Project.class,
+                Project::writable,
+                ClusterDefinitions::projects,
+                ClientSource::projects);
     }
 
     @Override
     public Entity.Project subject(Project project) {
         return new Entity.Project(project.name());
-    }
-
-    @Override
-    public ConfigUpdate writable(Project project) {
-        return project.writable();
-    }
-
-    @Override
-    public List<Project> in(ClusterDefinitions definitions) {
-        return definitions.projects();
-    }
-
-    @Override
-    public List<Project> list(ServerApi server) {
-        return new ClientSource(server).projects();
-    }
-
-    @Override
-    public Versioned<Project> get(ServerApi server, Entity.Project subject) {
-        return server.projects().get(subject.name());
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Declares how one kind of resource is listed, read, changed and used. Each kind has one instance,
-/// in [ResourceKinds]. Methods that take a server block.
+/// in [ResourceKinds]. Methods that take a server block. Writes wait as long as work on hosts may
+/// take; a kind overrides those that need only the ordinary timeout.
 ///
 /// @param <S> identifies one resource; that of a nested resource also names its parent
 /// @param <T> the resource as the server reports it
@@ -36,6 +37,8 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
             String feature) {}
 
     Descriptor<S, U> descriptor();
+
+    Class<T> type();
 
     S subject(T resource);
 
@@ -61,12 +64,28 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
     /// Reads the resources of all projects.
     List<T> list(ServerApi server);
 
-    Versioned<T> get(ServerApi server, S subject);
+    /// Returns the segments of a resource's path below `/1.0`.
+    default List<String> path(S subject) {
+        return List.of(descriptor().collection(), subject.name());
+    }
+
+    /// Returns whether a path below `/1.0/` is that of a resource of this kind.
+    default boolean hasPath(String path) {
+        return path.matches((descriptor().collection() + "/*").replace("*", "[^/]+"));
+    }
+
+    default Versioned<T> get(ServerApi server, S subject) {
+        return server.collections().get(path(subject), subject.project(), type());
+    }
 
     /// Replaces the writable part if the ETag still matches.
-    void update(ServerApi server, S subject, U update, String etag);
+    default void update(ServerApi server, S subject, U update, String etag) {
+        server.collections().update(path(subject), subject.project(), update, etag);
+    }
 
-    void delete(ServerApi server, S subject);
+    default void delete(ServerApi server, S subject) {
+        server.collections().delete(path(subject), subject.project());
+    }
 
     /// Returns the URLs of the objects that prevent a deletion.
     List<String> usedBy(T resource);

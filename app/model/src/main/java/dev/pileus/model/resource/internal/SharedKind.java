@@ -2,6 +2,8 @@ package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -21,6 +23,16 @@ public interface SharedKind<S extends Subject, T, U extends Record>
     @Override
     default Optional<T> find(Subject subject, ClusterImage image) {
         return ResourceKind.super.find(subject, image);
+    }
+
+    @Override
+    default Versioned<T> get(ServerApi server, S subject) {
+        return ResourceKind.super.get(server, subject);
+    }
+
+    @Override
+    default void update(ServerApi server, S subject, U update, String etag) {
+        ResourceKind.super.update(server, subject, update, etag);
     }
 
     @Override

@@ -3,8 +3,6 @@ package dev.pileus.model.resource.internal;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
-import dev.pileus.client.ServerApi;
-import dev.pileus.client.Versioned;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -16,61 +14,31 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// A pool, and what its edit does to instances.
-public final class StoragePoolKind
-        implements EntityKind<Entity.StoragePool, StoragePool, ConfigUpdate>,
-                SharedKind<Entity.StoragePool, StoragePool, ConfigUpdate> {
+public final class StoragePoolKind extends EntityKind<Entity.StoragePool, StoragePool, ConfigUpdate>
+        implements SharedKind<Entity.StoragePool, StoragePool, ConfigUpdate> {
     private static final Pattern HARMLESS =
             Pattern.compile(
                     "(user|volume|rsync)\\..*|size|.*\\.clone_copy|ceph\\.rbd\\.du|zfs\\.export");
 
-    StoragePoolKind() {}
-
-    @Override
-    public Descriptor<Entity.StoragePool, ConfigUpdate> descriptor() {
-        return new Descriptor<>(
-                Entity.StoragePool.class,
-                ConfigUpdate.class,
-                "storagepool",
-                "storage-pools",
-                "storage",
-                UnreadPart.Part.POOLS,
-                "");
+    StoragePoolKind() {
+        super(
+                new Descriptor<>(
+                        Entity.StoragePool.class,
+                        ConfigUpdate.class,
+                        "storagepool",
+                        "storage-pools",
+                        "storage",
+                        UnreadPart.Part.POOLS,
+                        ""),
+                StoragePool.class,
+                StoragePool::writable,
+                ClusterDefinitions::pools,
+                ClientSource::pools);
     }
 
     @Override
     public Entity.StoragePool subject(StoragePool pool) {
         return new Entity.StoragePool(pool.name());
-    }
-
-    @Override
-    public ConfigUpdate writable(StoragePool pool) {
-        return pool.writable();
-    }
-
-    @Override
-    public List<StoragePool> in(ClusterDefinitions definitions) {
-        return definitions.pools();
-    }
-
-    @Override
-    public List<StoragePool> list(ServerApi server) {
-        return new ClientSource(server).pools();
-    }
-
-    @Override
-    public Versioned<StoragePool> get(ServerApi server, Entity.StoragePool subject) {
-        return server.storagePools().get(subject.name());
-    }
-
-    @Override
-    public void update(
-            ServerApi server, Entity.StoragePool subject, ConfigUpdate update, String etag) {
-        server.storagePools().update(subject.name(), update, etag);
-    }
-
-    @Override
-    public void delete(ServerApi server, Entity.StoragePool subject) {
-        server.storagePools().delete(subject.name());
     }
 
     @Override
