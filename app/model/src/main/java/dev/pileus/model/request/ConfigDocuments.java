@@ -1,5 +1,11 @@
 package dev.pileus.model.request;
 
+import static dev.pileus.model.resource.internal.ResourceKinds.IMAGE;
+import static dev.pileus.model.resource.internal.ResourceKinds.NETWORK;
+import static dev.pileus.model.resource.internal.ResourceKinds.POOL;
+import static dev.pileus.model.resource.internal.ResourceKinds.PROFILE;
+import static dev.pileus.model.resource.internal.ResourceKinds.PROJECT;
+
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
@@ -7,6 +13,7 @@ import dev.pileus.client.Versioned;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.resource.internal.EditableInstance;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.Entity;
@@ -30,64 +37,18 @@ public final class ConfigDocuments {
         return Optional.ofNullable(
                 switch (entity) {
                     case Entity.Member subject ->
-                            RoleGuard.around(
-                                    subject.name(),
-                                    new YamlDocument<>(
-                                            MemberUpdate.class,
-                                            writable(
-                                                    () -> server.members().get(subject.name()),
-                                                    one -> one.writable()),
-                                            (update, etag) ->
-                                                    send.accept(
-                                                            new ConfigChange.OfMember(
-                                                                    subject, update, etag))));
-                    case Entity.Instance subject ->
-                            new YamlDocument<>(
-                                    InstanceUpdate.class,
-                                    writable(
-                                            () ->
-                                                    server.instances()
-                                                            .get(subject.project(), subject.name()),
-                                            one -> one.writable()),
-                                    (update, etag) ->
-                                            send.accept(
-                                                    new ConfigChange.OfInstance(
-                                                            subject, update, etag)));
+                            RoleGuard.around(subject.name(), member(subject, server, send));
+                    case Entity.Instance subject -> instance(subject, server, send);
                     case Entity.StoragePool subject ->
-                            document(
-                                    ResourceKinds.POOL,
-                                    subject,
-                                    server,
-                                    ConfigChange.OfPool::new,
-                                    send);
+                            document(POOL, subject, server, ConfigChange.OfPool::new, send);
                     case Entity.Network subject ->
-                            document(
-                                    ResourceKinds.NETWORK,
-                                    subject,
-                                    server,
-                                    ConfigChange.OfNetwork::new,
-                                    send);
+                            document(NETWORK, subject, server, ConfigChange.OfNetwork::new, send);
                     case Entity.Profile subject ->
-                            document(
-                                    ResourceKinds.PROFILE,
-                                    subject,
-                                    server,
-                                    ConfigChange.OfProfile::new,
-                                    send);
+                            document(PROFILE, subject, server, ConfigChange.OfProfile::new, send);
                     case Entity.Project subject ->
-                            document(
-                                    ResourceKinds.PROJECT,
-                                    subject,
-                                    server,
-                                    ConfigChange.OfProject::new,
-                                    send);
+                            document(PROJECT, subject, server, ConfigChange.OfProject::new, send);
                     case Entity.Image subject ->
-                            document(
-                                    ResourceKinds.IMAGE,
-                                    subject,
-                                    server,
-                                    ConfigChange.OfImage::new,
-                                    send);
+                            document(IMAGE, subject, server, ConfigChange.OfImage::new, send);
                     default -> null;
                 });
     }
@@ -100,6 +61,23 @@ public final class ConfigDocuments {
                 : ResourceKinds.of(subject)
                         .map(kind ->
                                 document(kind, subject, server, ResourceRequest.Edit::new, send));
+    }
+
+    private static YamlDocument<MemberUpdate> member(
+            Entity.Member subject, ServerApi server, Consumer<ConfigChange> send) {
+        return new YamlDocument<>(
+                MemberUpdate.class,
+                writable(() -> server.members().get(subject.name()), one -> one.writable()),
+                (update, etag) -> send.accept(new ConfigChange.OfMember(subject, update, etag)));
+    }
+
+    private static YamlDocument<InstanceUpdate> instance(
+            Entity.Instance subject, ServerApi server, Consumer<ConfigChange> send) {
+        var instances = new EditableInstance();
+        return new YamlDocument<>(
+                InstanceUpdate.class,
+                writable(() -> instances.get(server, subject), instances::writable),
+                (update, etag) -> send.accept(new ConfigChange.OfInstance(subject, update, etag)));
     }
 
     private interface RequestFactory<S, U, R> {
