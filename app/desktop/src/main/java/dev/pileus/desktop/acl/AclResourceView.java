@@ -15,46 +15,34 @@ import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.Optional;
-import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// Shows network ACLs.
-public final class AclResourceView implements ResourceView<NetworkAcl> {
+public final class AclResourceView extends ResourceView<NetworkAcl> {
     private static final int NAMED = 20;
 
-    @Override
-    public NetworkAclKind kind() {
-        return NetworkAclKind.INSTANCE;
+    public AclResourceView() {
+        super(NetworkAclKind.INSTANCE, View.Place.ACLS, MaterialDesignS.SECURITY_NETWORK);
     }
 
     @Override
-    public View.Place place() {
-        return View.Place.ACLS;
-    }
-
-    @Override
-    public Ikon icon() {
-        return MaterialDesignS.SECURITY_NETWORK;
-    }
-
-    @Override
-    public Optional<Table<NetworkAcl>> table() {
-        List<Column<NetworkAcl>> columns =
+    public Table<NetworkAcl, ?> table() {
+        return Table.of(
+                "project:default",
+                "acl.create",
                 List.of(
                         Column.of("name", NetworkAcl::name),
                         Column.number("ingress", acl -> acl.ingress().size()),
                         Column.number("egress", acl -> acl.egress().size()),
                         Column.number("users", acl -> acl.usedBy().size()),
                         Column.of("project", NetworkAcl::project),
-                        Column.of("description", NetworkAcl::description));
-        return Optional.of(new Table<>("project:default", "acl.create", columns));
+                        Column.of("description", NetworkAcl::description)));
     }
 
     @Override
     public PlainPage page(NetworkAcl acl, ClusterImage cluster) {
         var instances =
-                kind().users(acl.id(), cluster).stream()
+                NetworkAclKind.INSTANCE.users(acl.id(), cluster).stream()
                         .map(one -> InstanceKey.of(one).title())
                         .sorted(NaturalOrder.IGNORING_CASE)
                         .toList();

@@ -1,34 +1,64 @@
 package dev.pileus.desktop.resource;
 
 import dev.pileus.api.Image;
+import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.status.ImageTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /// Shows images.
-final class ImageResourceView implements ResourceView<Image> {
-    @Override
-    public ResourceKind<?, Image, ?> kind() {
-        return ResourceKinds.IMAGE;
+final class ImageResourceView extends ResourceView<Image> {
+    ImageResourceView() {
+        super(ResourceKinds.IMAGE, View.Place.IMAGES, MaterialDesignP.PACKAGE_VARIANT_CLOSED);
+    }
+
+    /// A table row: an image, and whether it is stored on one member or replicated to several.
+    private record Held(Image image, Phrase copies, boolean isOnlyCopy, boolean isReplicated) {
+        static Held of(Image image, ClusterImage cluster) {
+            return new Held(
+                    image,
+                    ImageTexts.copies(image, cluster),
+                    ImageTexts.isOnlyCopy(image, cluster),
+                    cluster.definitions().holders(image).size() > 1);
+        }
+
+        Tone tone() {
+            return isOnlyCopy ? Tone.CAUTION : isReplicated ? Tone.OK : Tone.NEUTRAL;
+        }
     }
 
     @Override
-    public View.Place place() {
-        return View.Place.IMAGES;
-    }
-
-    @Override
-    public Ikon icon() {
-        return MaterialDesignP.PACKAGE_VARIANT_CLOSED;
+    public Table<Image, ?> table() {
+        return new Table<Image, Held>(
+                "type:container debian",
+                "image.import",
+                List.of(
+                        Column.of("name", held -> ImageTexts.name(held.image())),
+                        Column.word(
+                                "type",
+                                held -> ImageTexts.type(held.image()),
+                                held -> held.image().type()),
+                        Column.<Held>of("architecture", held -> held.image().architecture())
+                                .spare(),
+                        Column.bytes("size", held -> held.image().size()),
+                        Column.word("copies", Held::copies, held -> held.isOnlyCopy() ? "only" : "")
+                                .dotted(Held::tone),
+                        Column.<Held>of("fingerprint", held -> kind().subject(held.image()).name())
+                                .code(),
+                        Column.moment("uploaded", held -> held.image().uploadedAt()),
+                        Column.of("project", held -> held.image().project()),
+                        Column.of(
+                                "description",
+                                held -> held.image().properties().getOrDefault("description", ""))),
+                Held::of,
+                Held::image);
     }
 
     @Override

@@ -5,36 +5,24 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
-import java.util.Optional;
-import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /// Shows managed networks.
-final class NetworkResourceView implements ResourceView<Network> {
-    @Override
-    public ResourceKind<?, Network, ?> kind() {
-        return ResourceKinds.NETWORK;
+final class NetworkResourceView extends ResourceView<Network> {
+    NetworkResourceView() {
+        super(ResourceKinds.NETWORK, View.Place.NETWORKS, MaterialDesignL.LAN);
     }
 
     @Override
-    public View.Place place() {
-        return View.Place.NETWORKS;
-    }
-
-    @Override
-    public Ikon icon() {
-        return MaterialDesignL.LAN;
-    }
-
-    @Override
-    public Optional<Table<Network>> table() {
-        List<Column<Network>> columns =
+    public Table<Network, ?> table() {
+        return Table.of(
+                "type:bridge",
+                "network.create",
                 List.of(
                         Column.of("name", Network::name)
                                 .dotted(network -> States.defined(network.status())),
@@ -52,8 +40,7 @@ final class NetworkResourceView implements ResourceView<Network> {
                         Column.number("count", network -> network.locations().size()),
                         Column.number("users", network -> network.usedBy().size()),
                         Column.of("project", Network::project),
-                        Column.of("description", Network::description));
-        return Optional.of(new Table<>("type:bridge", "network.create", columns));
+                        Column.of("description", Network::description)));
     }
 
     @Override

@@ -5,36 +5,24 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.Optional;
-import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /// Shows profiles.
-final class ProfileResourceView implements ResourceView<Profile> {
-    @Override
-    public ResourceKind<?, Profile, ?> kind() {
-        return ResourceKinds.PROFILE;
+final class ProfileResourceView extends ResourceView<Profile> {
+    ProfileResourceView() {
+        super(ResourceKinds.PROFILE, View.Place.PROFILES, MaterialDesignF.FILE_COG_OUTLINE);
     }
 
     @Override
-    public View.Place place() {
-        return View.Place.PROFILES;
-    }
-
-    @Override
-    public Ikon icon() {
-        return MaterialDesignF.FILE_COG_OUTLINE;
-    }
-
-    @Override
-    public Optional<Table<Profile>> table() {
-        List<Column<Profile>> columns =
+    public Table<Profile, ?> table() {
+        return Table.of(
+                "project:default",
+                "profile.create",
                 List.of(
                         Column.of("name", Profile::name),
                         Column.number("users", profile -> profile.usedBy().size()),
@@ -42,8 +30,7 @@ final class ProfileResourceView implements ResourceView<Profile> {
                                 "devices",
                                 profile -> String.join(", ", profile.devices().keySet())),
                         Column.of("project", Profile::project),
-                        Column.of("description", Profile::description));
-        return Optional.of(new Table<>("project:default", "profile.create", columns));
+                        Column.of("description", Profile::description)));
     }
 
     @Override

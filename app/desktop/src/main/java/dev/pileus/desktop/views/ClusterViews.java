@@ -38,16 +38,13 @@ public final class ClusterViews {
                 List.of(
                         new MemberTable(cluster.hosts().known()::getValue),
                         new InstanceTable(cluster.states()::usage),
-                        new ImageTable(),
-                        new StoragePoolTable(),
                         new GroupTable(),
                         new CertificateTable(),
                         new OperationTable(),
                         new WarningTable());
         listings.forEach(listing -> shell.views().add(view(listing), lifetime));
         for (var resource : ResourceViews.ALL) {
-            ResourceTable.of(resource)
-                    .ifPresent(table -> addWhileSupported(resource.kind(), view(table), lifetime));
+            addWhileSupported(resource.kind(), view(ResourceTable.of(resource)), lifetime);
         }
         lifetime.follow(
                 cluster.image(), image -> shell.silentMembers().set(MemberStanding.missing(image)));

@@ -115,7 +115,7 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     }
 
     /// Returns the used share of a pool in percent, rounded down.
-    static int percent(Usage usage) {
+    private static int percent(Usage usage) {
         return (int) (100.0 * usage.used() / usage.total());
     }
 

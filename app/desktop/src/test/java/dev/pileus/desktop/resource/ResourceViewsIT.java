@@ -2,9 +2,12 @@ package dev.pileus.desktop.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Image;
+import dev.pileus.api.Json;
 import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
+import dev.pileus.api.StoragePool;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
 class ResourceViewsIT {
+    private static final String FINGERPRINT = "ab12".repeat(16);
+
     @TempDir private static Path settings;
     private final SampleConsole console = SampleConsole.usual(settings);
 
@@ -35,9 +40,20 @@ class ResourceViewsIT {
         var image = SampleCluster.image();
         var definitions =
                 new ClusterDefinitions(
-                        List.of(),
+                        List.of(
+                                new StoragePool(
+                                        Map.of(), "", "fast", "zfs", List.of(), "Created",
+                                        List.of())),
                         List.of(network("default", "br0"), network("shop", "front")),
-                        List.of(),
+                        List.of(
+                                Json.mapper()
+                                        .convertValue(
+                                                Map.of(
+                                                        "fingerprint",
+                                                        FINGERPRINT,
+                                                        "project",
+                                                        "default"),
+                                                Image.class)),
                         Map.of(),
                         List.of(
                                 new Profile(
@@ -100,6 +116,15 @@ class ResourceViewsIT {
     }
 
     @Test
+    void selectsTheResourceOfARowThatHoldsMore() {
+        show(new Entity.Image("default", FINGERPRINT));
+        assertThat(selectedRow("images")).isZero();
+        show(new Entity.StoragePool("fast"));
+        assertThat(selectedRow("storage")).isZero();
+        console.photograph("view-pools");
+    }
+
+    @Test
     void listsAndCountsWhatTheChosenProjectUses() {
         Desktop.act(() -> console.shell().projects().chosen().set("shop"));
         show(new Entity.Profile("default", "web"));
@@ -121,6 +146,11 @@ class ResourceViewsIT {
     private void show(Entity entity) {
         Desktop.act(() -> EntitySource.show(entity, console.shell()));
         Desktop.settle();
+    }
+
+    private int selectedRow(String name) {
+        TableView<?> table = console.find("#table-" + name, TableView.class);
+        return FxThread.ask(() -> table.getSelectionModel().getSelectedIndex());
     }
 
     private int rows(String name) {
