@@ -24,6 +24,19 @@ public final class Urls {
                 + (project.equals(Project.DEFAULT) ? "" : "?project=" + encode(project));
     }
 
+    /// Throws 400 for a name that is empty, is too long or contains a slash.
+    ///
+    /// @param kind the start of the error message, such as `Profile`
+    public static void requireSegment(String kind, String name) {
+        if (name.isEmpty()) {
+            throw new ApiException(400, "No name provided");
+        }
+        requireShort(name);
+        if (name.contains("/")) {
+            throw new ApiException(400, kind + " names may not contain slashes");
+        }
+    }
+
     /// Rejects a name that is too long for a URL, since such an object could never be deleted.
     ///
     /// @throws ApiException 400 if it has more than 200 characters

@@ -235,13 +235,7 @@ public final class GroupsService {
         private GroupNames() {}
 
         static void check(String name) {
-            if (name.isEmpty()) {
-                throw new ApiException(400, "No name provided");
-            }
-            Urls.requireShort(name);
-            if (name.contains("/")) {
-                throw new ApiException(400, "Cluster group names may not contain slashes");
-            }
+            Urls.requireSegment("Cluster group", name);
             if (name.contains(" ")) {
                 throw new ApiException(400, "Cluster group names may not contain spaces");
             }

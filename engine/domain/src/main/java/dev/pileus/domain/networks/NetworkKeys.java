@@ -51,16 +51,11 @@ public final class NetworkKeys {
     ///
     /// @throws ApiException 400
     public static void check(NetworkDriver driver, LocalNetwork network) {
-        new TreeMap<>(network.config())
-                .forEach((key, value) ->
-                        rule(driver.keys(), network.name(), key)
-                                .complaint(value)
-                                .ifPresent(complaint -> {
-                                    throw new ApiException(
-                                            400,
-                                            "Invalid value for network \"%s\" option \"%s\": %s"
-                                                    .formatted(network.name(), key, complaint));
-                                }));
+        for (var entry : new TreeMap<>(network.config()).entrySet()) {
+            var option = "network \"%s\" option \"%s\"".formatted(network.name(), entry.getKey());
+            rule(driver.keys(), network.name(), entry.getKey())
+                    .require(entry.getValue(), "Invalid value for " + option + ": ");
+        }
         driver.validate(network);
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.domain.options;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,14 @@ import java.util.regex.Pattern;
 public interface ValueRule {
     /// Returns the error message for an invalid value; empty if the value is valid.
     Optional<String> complaint(String value);
+
+    /// Throws 400 for an invalid value, with the prefix before the error message.
+    default void require(String value, String prefix) {
+        var complaint = complaint(value);
+        if (complaint.isPresent()) {
+            throw new ApiException(400, prefix + complaint.get());
+        }
+    }
 
     static ValueRule anything() {
         return value -> Optional.empty();

@@ -201,10 +201,7 @@ public final class InstanceOptions {
                     OPTIONS.rule(key)
                             .orElseThrow(() ->
                                     new ApiException(400, "Unknown configuration key: " + key))
-                            .complaint(value)
-                            .ifPresent(complaint -> {
-                                throw new ApiException(400, complaint);
-                            });
+                            .require(value, "");
                     if (!MAY_HAVE_LINES.matcher(key).matches()
                             && value.chars().anyMatch(Character::isISOControl)) {
                         throw new ApiException(

@@ -230,13 +230,7 @@ public final class ProfilesService {
     }
 
     private static void checkName(String name) {
-        if (name.isEmpty()) {
-            throw new ApiException(400, "No name provided");
-        }
-        Urls.requireShort(name);
-        if (name.contains("/")) {
-            throw new ApiException(400, "Profile names may not contain slashes");
-        }
+        Urls.requireSegment("Profile", name);
         if (name.equals(".")
                 || name.equals("..")
                 || name.chars().anyMatch(Character::isISOControl)) {

@@ -91,13 +91,7 @@ final class PoolKind implements DefinitionKind {
     }
 
     private static void checkName(String name) {
-        if (name.isEmpty()) {
-            throw new ApiException(400, "No name provided");
-        }
-        Urls.requireShort(name);
-        if (name.contains("/")) {
-            throw new ApiException(400, "Storage pool names may not contain slashes");
-        }
+        Urls.requireSegment("Storage pool", name);
         if (name.chars().anyMatch(Character::isWhitespace)) {
             throw new ApiException(400, "Storage name cannot contain white space");
         }

@@ -110,21 +110,12 @@ final class PoolOptions {
     }
 
     static void check(Options options, Map<String, String> config) {
-        new TreeMap<>(config)
-                .forEach((key, value) -> {
-                    var rule =
-                            options.rule(key)
-                                    .or(() -> PoolDefaults.OPTIONS.rule(key))
-                                    .orElseThrow(() ->
-                                            new ApiException(
-                                                    400, "Invalid option \"%s\"".formatted(key)));
-                    rule.complaint(value)
-                            .ifPresent(complaint -> {
-                                throw new ApiException(
-                                        400,
-                                        "Invalid value for option \"%s\": %s"
-                                                .formatted(key, complaint));
-                            });
-                });
+        for (var entry : new TreeMap<>(config).entrySet()) {
+            var option = "option \"%s\"".formatted(entry.getKey());
+            options.rule(entry.getKey())
+                    .or(() -> PoolDefaults.OPTIONS.rule(entry.getKey()))
+                    .orElseThrow(() -> new ApiException(400, "Invalid " + option))
+                    .require(entry.getValue(), "Invalid value for " + option + ": ");
+        }
     }
 }

@@ -90,22 +90,11 @@ final class VolumeRules {
     }
 
     static void check(String volume, Map<String, String> config) {
-        Options.present(config)
-                .forEach((key, value) -> {
-                    var rule =
-                            OPTIONS.rule(key)
-                                    .orElseThrow(() ->
-                                            new ApiException(
-                                                    400,
-                                                    "Invalid option for volume \"%s\" option \"%s\""
-                                                            .formatted(volume, key)));
-                    rule.complaint(value)
-                            .ifPresent(complaint -> {
-                                throw new ApiException(
-                                        400,
-                                        "Invalid value for volume \"%s\" option \"%s\": %s"
-                                                .formatted(volume, key, complaint));
-                            });
-                });
+        for (var entry : Options.present(config).entrySet()) {
+            var option = "volume \"%s\" option \"%s\"".formatted(volume, entry.getKey());
+            OPTIONS.rule(entry.getKey())
+                    .orElseThrow(() -> new ApiException(400, "Invalid option for " + option))
+                    .require(entry.getValue(), "Invalid value for " + option + ": ");
+        }
     }
 }
