@@ -133,9 +133,16 @@ public final class InstanceVolumes {
     /// @param expanded the instance's devices, including those of its profiles
     public static InstanceUpdate rootedOn(
             String pool, InstanceUpdate own, Map<String, Map<String, String>> expanded) {
-        if (rootPool(expanded).equals(pool)) {
-            return own;
-        }
+        return rootPool(expanded).equals(pool) ? own : withRoot(pool, own, expanded);
+    }
+
+    /// Sets the pool of a local root disk, if there is one.
+    public static InstanceUpdate inPool(InstanceUpdate own, String pool) {
+        return withRoot(pool, own, new TreeMap<>(own.devices()));
+    }
+
+    private static InstanceUpdate withRoot(
+            String pool, InstanceUpdate own, Map<String, Map<String, String>> expanded) {
         var devices = new TreeMap<>(own.devices());
         rootDevice(expanded)
                 .ifPresent(name -> {

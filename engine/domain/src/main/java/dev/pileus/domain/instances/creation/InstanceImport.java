@@ -147,7 +147,7 @@ public final class InstanceImport {
                                     0,
                                     instance.id(),
                                     one.name(),
-                                    inPool(one.content(), pool),
+                                    InstanceVolumes.inPool(one.content(), pool),
                                     one.createdAt(),
                                     one.expiresAt(),
                                     0))
@@ -163,7 +163,7 @@ public final class InstanceImport {
             check(
                     reader,
                     project,
-                    inPool(snapshot.content(), pool),
+                    InstanceVolumes.inPool(snapshot.content(), pool),
                     "The snapshot \"%s\"".formatted(snapshot.name()));
         }
     }
@@ -215,7 +215,7 @@ public final class InstanceImport {
         }
         var expanded = expanded(reader, project, own);
         if (InstanceVolumes.rootDevice(own.devices()).isPresent()) {
-            return inPool(own, pool);
+            return InstanceVolumes.inPool(own, pool);
         }
         if (InstanceVolumes.rootDevice(expanded).isPresent()) {
             return InstanceVolumes.rootedOn(pool, own, expanded);
@@ -266,18 +266,6 @@ public final class InstanceImport {
                 .devices();
     }
 
-    /// Sets the pool of a local root disk, if there is one.
-    private static InstanceUpdate inPool(InstanceUpdate own, String pool) {
-        var devices = new TreeMap<>(own.devices());
-        InstanceVolumes.rootDevice(devices)
-                .ifPresent(name -> {
-                    var keys = new TreeMap<>(devices.getOrDefault(name, Map.of()));
-                    keys.put("pool", pool);
-                    devices.put(name, keys);
-                });
-        return own.withDevices(devices);
-    }
-
     /// Returns whether an instance of the cluster has the same UUID or a same MAC address.
     private static boolean isTwin(Reader reader, InstanceUpdate own) {
         var values =
@@ -313,7 +301,8 @@ public final class InstanceImport {
         config.replaceAll(
                 (key, value) -> isCopy && UNIQUE.test(key) ? instance.ownSetting(key) : value);
         var content =
-                inPool(snapshot.content(), InstanceVolumes.rootPool(instance.expandedDevices()));
+                InstanceVolumes.inPool(
+                        snapshot.content(), InstanceVolumes.rootPool(instance.expandedDevices()));
         return InstanceStatements.snapshot(
                 instance.id(),
                 snapshot.name(),
