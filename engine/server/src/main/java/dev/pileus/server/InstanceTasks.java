@@ -4,7 +4,7 @@ import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.domain.Interrupts;
+import dev.pileus.domain.Interrupts.Work;
 import dev.pileus.domain.instances.creation.ImageVolumes;
 import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
 import dev.pileus.domain.networks.FanService;
@@ -78,7 +78,7 @@ final class InstanceTasks implements AutoCloseable {
                 2, Thread.ofPlatform().daemon().name(name, 0).factory());
     }
 
-    private ChangeSubscription follow(Set<String> tables, Interrupts.Work work) {
+    private ChangeSubscription follow(Set<String> tables, Work work) {
         return database.watch(
                 TableListener.of(
                         tables,
@@ -116,7 +116,7 @@ final class InstanceTasks implements AutoCloseable {
 
     /// Runs the steps in order. On a database error, retries the failed and the remaining steps
     /// later; on any other error, retries only the failed step and continues with the rest.
-    static void begin(ScheduledExecutorService clock, List<Interrupts.Work> steps) {
+    static void begin(ScheduledExecutorService clock, List<Work> steps) {
         clock.execute(() -> {
             for (var i = 0; i < steps.size(); i++) {
                 var left = steps.subList(i, steps.size());
@@ -139,8 +139,7 @@ final class InstanceTasks implements AutoCloseable {
         });
     }
 
-    private static void later(
-            ScheduledExecutorService clock, Duration delay, List<Interrupts.Work> steps) {
+    private static void later(ScheduledExecutorService clock, Duration delay, List<Work> steps) {
         var _ = clock.schedule(() -> begin(clock, steps), delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -169,7 +168,7 @@ final class InstanceTasks implements AutoCloseable {
 
     /// Runs a task periodically, each run on a thread of its own, since shared storage may not
     /// answer for a long time. Skips a run while the previous one is still in progress.
-    private void everyAlone(Duration period, Interrupts.Work work) {
+    private void everyAlone(Duration period, Work work) {
         var free = new Semaphore(1);
         every(
                 clock,
@@ -187,8 +186,7 @@ final class InstanceTasks implements AutoCloseable {
                 });
     }
 
-    private static void runIgnoringDatabaseErrors(Interrupts.Work work)
-            throws InterruptedException {
+    private static void runIgnoringDatabaseErrors(Work work) throws InterruptedException {
         try {
             work.run();
         } catch (DatabaseException e) {
@@ -196,8 +194,7 @@ final class InstanceTasks implements AutoCloseable {
         }
     }
 
-    private static void every(
-            ScheduledExecutorService clock, Duration period, Interrupts.Work work) {
+    private static void every(ScheduledExecutorService clock, Duration period, Work work) {
         var millis = period.toMillis();
         var _ =
                 clock.scheduleWithFixedDelay(
@@ -218,7 +215,7 @@ final class InstanceTasks implements AutoCloseable {
         }
     }
 
-    private static void attempt(Interrupts.Work work) {
+    private static void attempt(Work work) {
         try {
             work.run();
         } catch (InterruptedException e) {
