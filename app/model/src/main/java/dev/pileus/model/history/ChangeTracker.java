@@ -43,14 +43,17 @@ final class ChangeTracker<T> {
         if (!kind.current().test(image) || (begun && objects.equals(last))) {
             return List.of();
         }
+        var writes = new HashMap<HistorySubject, Map<String, String>>();
+        boolean comparable = true;
         if (!begun) {
             stored.putAll(KnownValues.of(database, kind.kind()));
+            comparable = kind.marker().map(stored::containsKey).orElse(true);
+            kind.marker().ifPresent(marker -> writes.put(marker, Map.of()));
             stored.keySet().removeIf(subject -> !kind.names().test(subject.name()));
             begun = true;
         }
         last = objects;
         var differences = new ArrayList<SubjectDifference>();
-        var writes = new HashMap<HistorySubject, Map<String, String>>();
         var gone = new HashSet<>(known.keySet());
         gone.addAll(stored.keySet());
         for (var object : objects) {
@@ -74,7 +77,7 @@ final class ChangeTracker<T> {
         }
         KnownValues.put(database, writes);
         KnownValues.remove(database, gone);
-        return differences;
+        return comparable ? differences : List.of();
     }
 
     private void compare(

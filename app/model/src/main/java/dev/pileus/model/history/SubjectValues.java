@@ -31,10 +31,12 @@ import java.util.stream.Stream;
 /// function that flattens an entity into keys and values.
 ///
 /// @param names tells the names of this kind from others that are recorded as the same [Kind]
+/// @param marker is stored with the first values of a kind that older files do not cover
 /// @param values returns raw values, secrets included; none if the server does not know them
 record SubjectValues<T>(
         Kind kind,
         Predicate<String> names,
+        Optional<HistorySubject> marker,
         Predicate<ClusterImage> current,
         Function<ClusterImage, List<T>> objects,
         Function<T, HistorySubject> subject,
@@ -109,7 +111,14 @@ record SubjectValues<T>(
             Function<ClusterImage, List<T>> objects,
             Function<T, HistorySubject> subject,
             Function<T, Map<String, String>> values) {
-        this(kind, _ -> true, image -> image.isCurrent(part), objects, subject, values);
+        this(
+                kind,
+                _ -> true,
+                Optional.empty(),
+                image -> image.isCurrent(part),
+                objects,
+                subject,
+                values);
     }
 
     private static List<SubjectValues<?>> resources() {
@@ -127,11 +136,13 @@ record SubjectValues<T>(
                             kind == Kind.OTHER ? String.join("/", resource.path(one)) : one.name();
                     return HistorySubject.keyed(kind, one.project(), name);
                 };
+        var marker = new HistorySubject(kind, "", "@" + resource.descriptor().id());
         return resource.history()
                 .map(fields ->
                         new SubjectValues<T>(
                                 kind,
                                 name -> kind != Kind.OTHER || resource.hasPath(name),
+                                Optional.of(marker).filter(_ -> kind == Kind.OTHER),
                                 image -> resource.doubt(image).isEmpty(),
                                 resource::in,
                                 subject.compose(resource::subject),

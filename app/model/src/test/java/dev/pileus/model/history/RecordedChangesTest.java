@@ -5,12 +5,14 @@ import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.resource.internal.ResourceLists;
 import dev.pileus.model.resource.internal.SampleKind;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.UnreadPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +21,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a history says about events, changed values and gaps.
 class RecordedChangesTest {
     private static final String PROFILE = "/1.0/profiles/default";
     private static final String WEB = "/1.0/instances/web";
 
+    @TempDir private Path folder;
     private RecordingBench bench;
 
     @BeforeEach
-    void open(@TempDir Path folder) {
+    void open() {
         bench = new RecordingBench(folder);
         bench.profile.put("limits.memory", "2GiB");
         bench.instance("web", "node2", 103, Map.of("limits.cpu", "1"));
@@ -70,6 +75,29 @@ class RecordedChangesTest {
                 .asString()
                 .contains("br0/web", "old → new @ci-deploy");
         assertThat(bench.entries().getFirst().subject().project()).isEqualTo("shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listsAResourceAsNewInAGapOnlyIfItsKindWasRecordedBefore(boolean recorded)
+            throws Exception {
+        bench.observed = image -> ResourceLists.add(image, new SampleKind(), List.of());
+        bench.show();
+        bench.close();
+        if (!recorded) {
+            try (var database =
+                    DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("cluster.db"))) {
+                Sql.run(database, "DELETE FROM known WHERE kind = 'OTHER'");
+            }
+        }
+        bench.now = bench.now.plusSeconds(60);
+        bench.observed = image -> SampleKind.listed(image, "old");
+        bench.open();
+
+        assertThat(bench.entries().getLast().content())
+                .isInstanceOfSatisfying(
+                        RecordedEntry.Gap.class,
+                        gap -> assertThat(gap.counts()).hasSize(recorded ? 1 : 0));
     }
 
     @Test
