@@ -12,6 +12,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.resource.internal.Editable;
 import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.settings.SecretValues;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param doubts why the list of users may be incomplete
 public record SharedEdit(
-        SharedWrite<?, ?, ?> write, List<User> users, List<Doubt> doubts, List<Remark> obstacles)
+        SharedWrite<?, ?, ?> write, List<User> users, List<Phrase> doubts, List<Remark> obstacles)
         implements StepPlan {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
     private static final int NAMED = 6;
@@ -152,8 +153,19 @@ public record SharedEdit(
         return new SharedEdit(
                 write,
                 users,
-                List.copyOf(doubts),
+                doubts.stream().map(one -> describe(one, image)).toList(),
                 obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
+    }
+
+    /// Names the list itself if the part under which its doubt is filed has been read.
+    private static Phrase describe(Doubt doubt, ClusterImage image) {
+        var key = doubt instanceof Doubt.Pending ? "status.doubt.pending" : "status.doubt.unread";
+        return ResourceKinds.COLLECTIONS.stream()
+                .filter(kind -> image.isCurrent(kind.descriptor().part()))
+                .filter(kind -> kind.doubt(image).equals(Optional.of(doubt)))
+                .findFirst()
+                .map(kind -> Phrase.of(key, Phrase.of("status.part." + kind.descriptor().id())))
+                .orElseGet(() -> DoubtTexts.of(doubt));
     }
 
     public Subject subject() {
@@ -273,7 +285,9 @@ public record SharedEdit(
         if (!doubts.isEmpty() && isNoticed()) {
             cautions.add(
                     new Remark(
-                            Tone.CAUTION, Phrase.of("config.shared.more"), DoubtTexts.of(doubts)));
+                            Tone.CAUTION,
+                            Phrase.of("config.shared.more"),
+                            new Phrase.Joined(" ", doubts)));
         }
         return cautions;
     }
