@@ -15,6 +15,7 @@ import dev.pileus.model.acl.internal.AclTarget;
 import dev.pileus.model.acl.internal.NetworkAcl;
 import dev.pileus.model.acl.internal.NetworkAclKind;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.request.internal.ReviewedPlans;
@@ -23,14 +24,18 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.store.internal.Observations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Plans on lists recorded from Incus 7. The projects `default` and `own` each have a network
 /// `ovn0` with an ACL `a`; `shared` has no networks of its own. `db` and `cache` are on a bridge,
@@ -75,6 +80,7 @@ class AclPlanTest {
                     allow destination=198.51.100.7                           | may be cut off
                     allow; drop source=$blocked                              | may be cut off
                     allow-stateless                                          | may be cut off
+                    allow; allow-stateless                                   | may be cut off
                     allow source=empty                                       | may lose some
                     allow source=@internal; drop source=@external            | may lose some
                     allow protocol=tcp destination_port=80-442               | may lose some
@@ -225,6 +231,64 @@ class AclPlanTest {
     }
 
     @Test
+    void followsAnOvnNetworkToTheBridgeThatIsItsUplink() {
+        recorded.acls()
+                .set(
+                        1,
+                        new NetworkAcl.Update("", rules("allow"), rules("allow"), Map.of())
+                                .named(new NetworkAcl.Id("own", "a")));
+        configure("ovn0", "network", "br0");
+        assertThat(row(network("br0", Map.of("security.acls", "empty")), "till (own)"))
+                .startsWith("will be cut off from all traffic");
+
+        configure("br0", "security.acls", "a");
+        assertThat(row(edit("allow", "allow source=10.106.189.0/24"), "till (own)"))
+                .startsWith("will be cut off from all outgoing");
+        assertThat(cautions(edit("allow", "allow source=192.0.2.11"))).doesNotContain("till");
+    }
+
+    @Test
+    void warnsOfADenialThatOverridesTheExemptionOfDns() {
+        recorded.acls()
+                .set(
+                        0,
+                        new NetworkAcl.Update("", List.of(), rules("allow protocol=tcp"), Map.of())
+                                .named(ACL));
+
+        assertThat(cautions(edit("", "allow protocol=tcp; drop protocol=udp")))
+                .contains("may lose some outgoing");
+        assertThat(
+                        edit("", "allow protocol=tcp; drop protocol=udp destination_port=123")
+                                .cautions())
+                .isEmpty();
+    }
+
+    @Test
+    void warnsOfADetachmentThatLeavesConnectionsToThePeersDefaultAction() {
+        recorded.instances()
+                .replaceAll(one ->
+                        one.name().equals("blog")
+                                ? changed(one, "/devices/eth0", "security.acls", "empty")
+                                : one);
+
+        assertThat(row(network("ovn0", Map.of("security.acls", "")), "web"))
+                .isEqualTo("may lose some traffic on eth0");
+    }
+
+    @Test
+    void namesTheListThatCouldNotBeRead() {
+        var doubt = new Doubt.Unread(new UnreadPart(UnreadPart.Part.NETWORKS, "locked"));
+        var stale = new ResourceLists.Listed(recorded.acls(), Optional.of(doubt));
+        var image =
+                Observations.add(
+                        image(), new ResourceLists(Map.of(NetworkAclKind.INSTANCE, stale)));
+        var request = new ResourceRequest.Edit(ACL, NetworkAcl.Update.EMPTY, "");
+
+        assertThat(cautions(request.plan(image, PlanningContext.of(""))))
+                .contains("The network ACLs could not be read.");
+    }
+
+    @Test
     void offersOnlyTargetsThatCanTakeTheAcl() {
         assertThat(AclTarget.attached(ACL, image())).map(AclTarget::title).containsExactly("ovn0");
         assertThat(AclTarget.free(ACL, image()))
@@ -234,6 +298,18 @@ class AclPlanTest {
         assertThat(AclTarget.free(ACL, image()))
                 .map(AclTarget::title)
                 .contains("lan · eth0", "cache · eth0");
+    }
+
+    private void configure(String network, String key, String value) {
+        recorded.networks()
+                .replaceAll(one ->
+                        one.name().equals(network) ? changed(one, "/config", key, value) : one);
+    }
+
+    private static <T> T changed(T resource, String pointer, String key, String value) {
+        ObjectNode tree = Json.mapper().valueToTree(resource);
+        tree.withObject(pointer).put(key, value);
+        return Json.mapper().convertValue(tree, Json.mapper().constructType(resource.getClass()));
     }
 
     private void add(String name, String ingress) {

@@ -16,6 +16,8 @@ record AclFilter(
         AclRule fallback,
         boolean ovn,
         Set<String> unread) {
+    private static final AclRule DNS = AclRule.parse("protocol=udp destination_port=53");
+
     /// Returns the connections that may pass.
     TrafficSet atMost() {
         if (!unread.isEmpty()) {
@@ -35,12 +37,13 @@ record AclFilter(
     /// Returns the connections that pass for certain, with their replies.
     TrafficSet atLeast() {
         return TrafficSet.union(permits().map(matcher::atLeast))
-                .minus(TrafficSet.union(denials().stream().map(matcher::atMost)));
+                .minus(TrafficSet.union(hindrances().stream().map(matcher::atMost)));
     }
 
     /// Returns whether a connection passes, provided that the groups in the rules have members.
     boolean passesSome() {
-        return permits().anyMatch(rule -> matcher.escapes(rule, denials())) || !atLeast().isEmpty();
+        return permits().anyMatch(rule -> matcher.escapes(rule, hindrances()))
+                || !atLeast().isEmpty();
     }
 
     boolean passesAll() {
@@ -54,16 +57,37 @@ record AclFilter(
                         && fallback.equals(earlier.fallback)
                         && unread.equals(earlier.unread)
                         && earlier.rules.stream().filter(AclRule::allows).allMatch(rules::contains)
-                        && rules.stream()
-                                .filter(rule -> !rule.allowsReplies())
-                                .allMatch(earlier.rules::contains);
-        return onlyOpens || earlier.atMost().minus(atLeast()).isEmpty();
+                        && earlier.rules.containsAll(hindrances());
+        return onlyOpens || (earlier.atMost().minus(atLeast()).isEmpty() && keepsDnsOf(earlier));
+    }
+
+    /// Returns whether the default action takes over from an `allow` rule of an earlier filter.
+    boolean leavesToDefault(AclFilter earlier) {
+        return fallback.allows()
+                && !earlier.rules.stream().filter(AclRule::allows).allMatch(rules::contains);
+    }
+
+    /// OVN exempts DNS queries from the default action, but not from `drop` and `reject` rules.
+    private boolean keepsDnsOf(AclFilter earlier) {
+        var added = denials().stream().filter(rule -> !earlier.rules.contains(rule));
+        return !ovn
+                || matcher.direction() == NetworkAcl.Direction.INGRESS
+                || TrafficSet.union(added.map(matcher::atMost))
+                        .intersection(matcher.atMost(DNS))
+                        .minus(TrafficSet.union(earlier.denials().stream().map(matcher::atLeast)))
+                        .isEmpty();
     }
 
     private Stream<AclRule> permits() {
         return unread.isEmpty()
                 ? Stream.concat(rules.stream(), Stream.of(fallback)).filter(AclRule::allowsReplies)
                 : Stream.empty();
+    }
+
+    /// Returns the denials and the stateless rules. The latter turn off the tracking of replies,
+    /// even where an `allow` rule also matches.
+    private List<AclRule> hindrances() {
+        return rules.stream().filter(rule -> !rule.allowsReplies()).toList();
     }
 
     private List<AclRule> denials() {

@@ -3,9 +3,13 @@ package dev.pileus.model.acl.internal;
 import dev.pileus.api.Instance;
 import dev.pileus.model.acl.internal.NetworkAcl.Direction;
 import dev.pileus.model.acl.internal.NicFilters.Reach;
+import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,12 +21,17 @@ import java.util.stream.Stream;
 final class AclForecast {
     private final AclTopology before;
     private final AclTopology after;
+    private final List<Instance> instances;
     private final Set<NetworkAcl.Id> groups;
 
     /// Most NICs share their filters, so each change is evaluated once.
     private final Map<List<NicFilters>, Effect> evaluated = new HashMap<>();
 
-    AclForecast(AclTopology before, AclTopology after) {
+    /// For each direction, the OVN networks on which a NIC's default action will stop connections.
+    private final Map<Direction, Set<Entity.Network>> guarded = new EnumMap<>(Direction.class);
+
+    AclForecast(AclTopology before, AclTopology after, List<Instance> instances) {
+        this.instances = instances;
         this.before = before;
         this.after = after;
         groups = after.groups();
@@ -84,16 +93,28 @@ final class AclForecast {
             String project, String name, Map<String, String> from, Map<String, String> to) {
         var left = before.attached(project, from);
         var joined = after.attached(project, to);
-        if (left.isEmpty() && joined.isEmpty()) {
+        if (before.filtering(project, from).isEmpty() && after.filtering(project, to).isEmpty()) {
             return Stream.empty();
         }
         Function<Direction, Effect> effect =
-                direction ->
-                        evaluated.computeIfAbsent(
-                                List.of(
-                                        before.filters(project, from, direction),
-                                        after.filters(project, to, direction)),
-                                pair -> Effect.of(pair.getFirst(), pair.getLast()));
+                direction -> {
+                    var earlier = before.filters(project, from, direction);
+                    var later = after.filters(project, to, direction);
+                    var own =
+                            evaluated.computeIfAbsent(
+                                    List.of(earlier, later), _ -> Effect.of(earlier, later));
+                    // On OVN, an "allow" rule at one end overrides the default action of the other.
+                    // So does the default action for egress.
+                    boolean yields =
+                            later.port().leavesToDefault(earlier.port())
+                                    || (direction == Direction.EGRESS
+                                            && joined.isEmpty()
+                                            && !left.isEmpty()
+                                            && earlier.port().fallback().allows());
+                    return !own.disrupts && yields && hasGuardedPeer(project, to, direction)
+                            ? Effect.NARROWED
+                            : own;
+                };
         var in = effect.apply(Direction.INGRESS);
         var out = effect.apply(Direction.EGRESS);
         var regrouped =
@@ -115,5 +136,28 @@ final class AclForecast {
                                 in.on(name, "acl.traffic.ingress"),
                                 out.on(name, "acl.traffic.egress")),
                 regrouped);
+    }
+
+    private boolean hasGuardedPeer(String project, Map<String, String> nic, Direction direction) {
+        var opposite = direction == Direction.INGRESS ? Direction.EGRESS : Direction.INGRESS;
+        return after.network(project, nic)
+                .map(ResourceKinds.NETWORK::subject)
+                .filter(guarded.computeIfAbsent(opposite, this::findGuarded)::contains)
+                .isPresent();
+    }
+
+    private Set<Entity.Network> findGuarded(Direction direction) {
+        var found = new HashSet<Entity.Network>();
+        for (var instance : instances) {
+            for (var nic : after.nics(instance).values()) {
+                var port = after.filters(instance.project(), nic, direction).port();
+                if (port.ovn() && !port.fallback().allows() && !port.passesAll()) {
+                    after.network(instance.project(), nic)
+                            .map(ResourceKinds.NETWORK::subject)
+                            .ifPresent(found::add);
+                }
+            }
+        }
+        return found;
     }
 }

@@ -109,6 +109,23 @@ record AclTopology(
                 .toList();
     }
 
+    /// Returns the [#attached] ACLs and those of the network's uplink.
+    List<NetworkAcl.Id> filtering(String project, Map<String, String> nic) {
+        return Stream.concat(
+                        attached(project, nic).stream(),
+                        ids(Project.DEFAULT, uplink(project, nic)).stream())
+                .toList();
+    }
+
+    /// Returns the keys of the uplink of a NIC's OVN network; empty if there is none.
+    private Map<String, String> uplink(String project, Map<String, String> nic) {
+        return network(project, nic)
+                .map(one -> config(one).get("network"))
+                .flatMap(name -> definitions.network(Project.DEFAULT, name))
+                .map(this::config)
+                .orElse(Map.of());
+    }
+
     NicFilters filters(String project, Map<String, String> nic, Direction direction) {
         var network = network(project, nic);
         var config = network.map(this::config).orElse(Map.of());
@@ -127,6 +144,7 @@ record AclTopology(
                             false));
         }
         var all = attached(project, nic);
+        var uplink = uplink(project, nic);
         var fallback = fallback(direction, nic, fallback(direction, config, REJECT));
         // OVN tracks connections only on a switch with a stateful rule. The default for ingress is
         // none.
@@ -138,7 +156,11 @@ record AclTopology(
                                 .anyMatch(AclRule::allowsReplies);
         return new NicFilters(
                 filter(matcher, all, fallback.allows() && !tracked ? STATELESS : fallback, true),
-                filter(matcher, List.of(), ALLOW, true));
+                filter(
+                        matcher.atUplink(config),
+                        ids(Project.DEFAULT, uplink),
+                        fallback(direction, uplink, REJECT),
+                        false));
     }
 
     private AclFilter filter(

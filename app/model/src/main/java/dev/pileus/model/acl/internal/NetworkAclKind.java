@@ -7,6 +7,7 @@ import dev.pileus.model.resource.internal.Attachable;
 import dev.pileus.model.resource.internal.CollectionKind;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.SharedConfig;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
@@ -86,8 +87,8 @@ public record NetworkAclKind()
         return image.instances().stream()
                 .filter(one ->
                         topology.nics(one).values().stream()
-                                .anyMatch(
-                                        nic -> topology.attached(one.project(), nic).contains(acl)))
+                                .anyMatch(nic ->
+                                        topology.filtering(one.project(), nic).contains(acl)))
                 .toList();
     }
 
@@ -113,7 +114,8 @@ public record NetworkAclKind()
             Subject edited, Record before, Record after, ClusterImage image) {
         return new AclForecast(
                         AclTopology.of(image.definitions(), in(image), Map.of(edited, before)),
-                        AclTopology.of(image.definitions(), in(image), Map.of(edited, after)))
+                        AclTopology.of(image.definitions(), in(image), Map.of(edited, after)),
+                        image.instances())
                 ::impacts;
     }
 }

@@ -3,7 +3,8 @@ package dev.pileus.model.acl.internal;
 /// The filters that a NIC's connections pass in one direction.
 ///
 /// @param port at the NIC itself; on OVN it includes the network's ACLs
-/// @param boundary between a bridge and its host; traffic within the bridge bypasses it
+/// @param boundary between the host and a bridge, which may be the uplink of an OVN network;
+///   traffic within the bridge bypasses it
 record NicFilters(AclFilter port, AclFilter boundary) {
     /// How many connections pass.
     enum Reach {

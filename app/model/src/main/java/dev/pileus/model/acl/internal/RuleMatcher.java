@@ -33,6 +33,25 @@ record RuleMatcher(Direction direction, RangeSet own, RangeSet subnets) {
         return new RuleMatcher(direction, own.isEmpty() || subnets.isEmpty() ? ANY : own, subnets);
     }
 
+    /// Returns the matcher for the uplink of an OVN network, which sees translated addresses.
+    /// Connections also come in through forwards, whose addresses are not known.
+    RuleMatcher atUplink(Map<String, String> network) {
+        var seen = RangeSet.NONE;
+        for (var family : List.of("ipv4", "ipv6")) {
+            var all = family.equals("ipv4") ? RangeSet.IPV4 : RangeSet.IPV6;
+            var mine = own.intersection(all);
+            if (!mine.isEmpty()
+                    && network.getOrDefault(family + ".nat", "").matches("(?i)true|yes|on|1")) {
+                var router = network.getOrDefault("volatile.network." + family + ".address", "");
+                var source =
+                        RangeSet.addresses(network.getOrDefault(family + ".nat.address", router));
+                mine = source.isEmpty() ? all : source.union(mine.minus(subnets));
+            }
+            seen = seen.union(direction == Direction.INGRESS && !mine.isEmpty() ? all : mine);
+        }
+        return new RuleMatcher(direction, seen, RangeSet.NONE);
+    }
+
     /// Returns the connections that match for certain.
     TrafficSet atLeast(AclRule rule) {
         return match(rule, certainFamilies(rule), RangeSet.NONE);
