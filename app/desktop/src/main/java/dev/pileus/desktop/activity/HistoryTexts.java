@@ -84,9 +84,9 @@ final class HistoryTexts {
     /// Describes a lifecycle event's subject, location and requestor.
     private static Phrase told(HistoryLine line, Clients clients) {
         var parts = new ArrayList<Phrase>();
-        var name = line.entry().subject().name();
+        var name = EventNames.name(line.entry().subject());
         if (!name.isEmpty()) {
-            parts.add(Phrase.verbatim(EventNames.shortened(name)));
+            parts.add(Phrase.verbatim(name));
         }
         if (line.locations().size() > NAMED) {
             parts.add(Phrase.of("activity.onMany", line.locations().size()));

@@ -209,10 +209,7 @@ public final class EntryTexts {
     }
 
     private static String name(HistorySubject subject) {
-        var name = EventNames.shortened(subject.name());
-        if (subject.kind() == Kind.OTHER && HistorySubject.registered(name).isPresent()) {
-            name = name.replaceAll("[^/]+/([^/]+)", "$1"); // drops the names of the collections
-        }
+        var name = EventNames.name(subject);
         return subject.project().isEmpty()
                 ? name
                 : new InstanceKey(subject.project(), name).title();

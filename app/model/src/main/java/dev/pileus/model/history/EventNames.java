@@ -118,6 +118,15 @@ public final class EventNames {
                         + action.substring(first).replace('-', ' '));
     }
 
+    /// Returns the display name of a subject, without the collections in its path.
+    public static String name(HistorySubject subject) {
+        var name = shortened(subject.name());
+        return subject.kind() == HistorySubject.Kind.OTHER
+                        && HistorySubject.registered(name).isPresent()
+                ? name.replaceAll("[^/]+/([^/]+)", "$1")
+                : name;
+    }
+
     /// Shortens the fingerprints in a name to 12 digits, as the stock client does.
     public static String shortened(String name) {
         return DIGEST.matcher(name).replaceAll("$1");

@@ -43,6 +43,12 @@ class EventNamesTest {
         assertThat(EventNames.shortened("a".repeat(63))).hasSize(63);
     }
 
+    @Test
+    void namesAResourceWithoutItsCollection() {
+        assertThat(EventNames.name(HistorySubject.of("/1.0/network-acls/web", "default")))
+                .isEqualTo("web");
+    }
+
     private static String text(String action, Language language) {
         return new Messages(language, Clock.systemUTC()).text(EventNames.action(action));
     }
