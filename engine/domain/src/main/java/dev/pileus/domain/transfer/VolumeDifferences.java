@@ -102,7 +102,7 @@ public final class VolumeDifferences implements VolumeCopier {
         target.filled(settings);
     }
 
-    /// Drains a refused stream, since a member reads the response only after sending the whole
+    /// Drains a refused stream, since a sender reads the response only after sending the whole
     /// body.
     public static void drain(InputStream stream) {
         try {

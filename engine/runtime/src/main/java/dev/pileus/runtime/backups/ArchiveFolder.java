@@ -5,6 +5,7 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.domain.backups.Archives;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
+import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.runtime.images.Compression;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.EOFException;
@@ -80,22 +81,13 @@ public final class ArchiveFolder implements Archives {
             return upload;
         } catch (IOException e) {
             upload.close();
-            drain(body);
+            VolumeDifferences.drain(body);
             throw e instanceof EOFException
                     ? new ApiException(400, "The upload ended early")
                     : unstored(e);
         } catch (RuntimeException e) {
             upload.close();
             throw e;
-        }
-    }
-
-    /// Reads the rest of an upload, since a client that is still sending does not see the error.
-    private static void drain(InputStream body) {
-        try {
-            body.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException gone) {
-            // Ignores the failure: the client has disconnected and cannot receive the error.
         }
     }
 
