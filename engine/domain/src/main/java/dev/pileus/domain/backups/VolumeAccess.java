@@ -32,9 +32,6 @@ public record VolumeAccess(
 
     /// Returns the complete snapshots of a volume.
     public List<VolumeSnapshot> snapshots(StoredVolume volume) {
-        return volume.snapshots().stream()
-                .filter(StoredVolumeSnapshot::whole)
-                .map(StoredVolumeSnapshot::shown)
-                .toList();
+        return volume.wholeSnapshots().stream().map(StoredVolumeSnapshot::shown).toList();
     }
 }

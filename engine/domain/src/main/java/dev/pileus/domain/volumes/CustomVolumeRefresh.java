@@ -73,7 +73,7 @@ public final class CustomVolumeRefresh {
                     var volume = resident(row);
                     return new FoundVolume(
                             places.whole(volume),
-                            whole(volume).stream()
+                            volume.wholeSnapshots().stream()
                                     .collect(
                                             Collectors.toMap(
                                                     StoredVolumeSnapshot::id,
@@ -155,7 +155,8 @@ public final class CustomVolumeRefresh {
             throws InterruptedException {
         var snapshot = VolumeCopying.snapshot(wanted);
         var offered =
-                Optional.of(whole(source)).filter(_ -> !wanted.volumeOnly() && snapshot.isEmpty());
+                Optional.of(source.wholeSnapshots())
+                        .filter(_ -> !wanted.volumeOnly() && snapshot.isEmpty());
         var last =
                 snapshot.isEmpty()
                         ? DifferencePulls.OWN_FILES
@@ -175,10 +176,6 @@ public final class CustomVolumeRefresh {
 
     private Target target(long row) {
         return new Target(resident(row));
-    }
-
-    private static List<StoredVolumeSnapshot> whole(StoredVolume volume) {
-        return volume.snapshots().stream().filter(StoredVolumeSnapshot::whole).toList();
     }
 
     private StoredVolume resident(long row) {
@@ -205,7 +202,7 @@ public final class CustomVolumeRefresh {
 
         @Override
         public List<StoredVolumeSnapshot> snapshots() {
-            return whole(volume);
+            return volume.wholeSnapshots();
         }
 
         @Override

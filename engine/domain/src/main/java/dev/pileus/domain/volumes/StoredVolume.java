@@ -42,6 +42,11 @@ public record StoredVolume(
         return LifecycleEvent.of(action, url(here.isClustered())).in(project);
     }
 
+    /// Returns the complete snapshots, oldest first.
+    public List<StoredVolumeSnapshot> wholeSnapshots() {
+        return snapshots.stream().filter(StoredVolumeSnapshot::whole).toList();
+    }
+
     /// Returns whether the member with this ID can use the volume.
     public boolean isOn(long other) {
         return shared || member == other;

@@ -101,10 +101,7 @@ public final class VolumeCopying {
     }
 
     private static List<StoredVolumeSnapshot> unfinished(StoredVolume source) {
-        return source.snapshots().stream()
-                .filter(StoredVolumeSnapshot::whole)
-                .map(StoredVolumeSnapshot::unfinished)
-                .toList();
+        return source.wholeSnapshots().stream().map(StoredVolumeSnapshot::unfinished).toList();
     }
 
     private void copyFiles(StoredVolume source, String snapshot, StoredVolume volume)

@@ -147,10 +147,7 @@ public final class VolumeRelocation {
                     held,
                     from,
                     to,
-                    volume.snapshots().stream()
-                            .filter(StoredVolumeSnapshot::whole)
-                            .map(StoredVolumeSnapshot::name)
-                            .toList(),
+                    volume.wholeSnapshots().stream().map(StoredVolumeSnapshot::name).toList(),
                     places.settings(moved),
                     places.copier());
         }

@@ -312,8 +312,7 @@ public final class VolumeSnapshotsService {
 
     /// Returns the complete snapshots of a volume, oldest first, named `VOLUME/SNAPSHOT`.
     public static List<VolumeSnapshot> list(StoredVolume volume) {
-        return volume.snapshots().stream()
-                .filter(StoredVolumeSnapshot::whole)
+        return volume.wholeSnapshots().stream()
                 .map(snapshot -> snapshot.listed(volume.name()))
                 .toList();
     }
