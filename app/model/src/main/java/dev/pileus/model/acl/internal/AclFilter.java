@@ -58,7 +58,19 @@ record AclFilter(
                         && unread.equals(earlier.unread)
                         && earlier.rules.stream().filter(AclRule::allows).allMatch(rules::contains)
                         && earlier.rules.containsAll(hindrances());
-        return onlyOpens || (earlier.atMost().minus(atLeast()).isEmpty() && keepsDnsOf(earlier));
+        boolean comparable = !namesPorts() && (!earlier.namesPorts() || passesAll());
+        return onlyOpens
+                || (comparable
+                        && earlier.atMost().minus(atLeast()).isEmpty()
+                        && keepsDnsOf(earlier));
+    }
+
+    /// OVN matches `@internal` and `@external` by switch port. The subnet only approximates that,
+    /// since other addresses may be routed to a NIC.
+    private boolean namesPorts() {
+        return rules.stream()
+                .flatMap(rule -> AclRule.items(rule.source() + "," + rule.destination()).stream())
+                .anyMatch(Set.of("@internal", "@external")::contains);
     }
 
     /// Returns whether the default action takes over from an `allow` rule of an earlier filter.
