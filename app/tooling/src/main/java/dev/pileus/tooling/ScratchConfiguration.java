@@ -2,7 +2,6 @@ package dev.pileus.tooling;
 
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -25,10 +24,6 @@ record ScratchConfiguration(Path directory) implements AutoCloseable {
     /// Deletes the copy.
     @Override
     public void close() {
-        try {
-            DirectoryTree.delete(directory);
-        } catch (IOException undeletable) {
-            throw new UncheckedIOException(undeletable);
-        }
+        DirectoryTree.deleteUnchecked(directory);
     }
 }

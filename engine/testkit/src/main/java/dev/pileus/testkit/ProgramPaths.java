@@ -1,6 +1,6 @@
 package dev.pileus.testkit;
 
-import java.nio.file.Files;
+import dev.pileus.base.internal.Subprocess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +28,6 @@ final class ProgramPaths {
 
     /// Returns the executable with this name, or at this absolute path.
     static Optional<Path> find(String program) {
-        return DIRECTORIES.stream()
-                .map(directory -> Path.of(directory).resolve(program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Subprocess.find(program, PATH);
     }
 }

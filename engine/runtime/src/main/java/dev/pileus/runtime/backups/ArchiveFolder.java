@@ -41,7 +41,7 @@ public final class ArchiveFolder implements Archives {
     public static ArchiveFolder in(Path folder) {
         if (Files.isDirectory(folder)) {
             try (var left = Files.newDirectoryStream(folder, INCOMING + "*")) {
-                left.forEach(ArchiveFolder::deleteTree);
+                left.forEach(DirectoryTree::deleteUnchecked);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -111,7 +111,7 @@ public final class ArchiveFolder implements Archives {
 
     @Override
     public void delete(String file) {
-        deleteTree(path(file));
+        DirectoryTree.deleteUnchecked(path(file));
     }
 
     private Path created() throws IOException {
@@ -125,14 +125,6 @@ public final class ArchiveFolder implements Archives {
 
     private static ApiException unstored(IOException problem) {
         return new ApiException(500, "Cannot store the backup: " + problem.getMessage());
-    }
-
-    static void deleteTree(Path tree) {
-        try {
-            DirectoryTree.delete(tree);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /// Writes a file, and fails once the free space of its file system falls below the reserve.

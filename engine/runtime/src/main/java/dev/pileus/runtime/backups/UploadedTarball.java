@@ -210,6 +210,6 @@ final class UploadedTarball implements UploadedArchive {
     @Override
     public void close() {
         stopReading();
-        ArchiveFolder.deleteTree(folder);
+        DirectoryTree.deleteUnchecked(folder);
     }
 }

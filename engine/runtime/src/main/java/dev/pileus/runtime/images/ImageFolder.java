@@ -42,7 +42,7 @@ public final class ImageFolder implements ImageFiles {
         var images = new ImageFolder(folder.toAbsolutePath());
         images.names().stream()
                 .filter(name -> name.startsWith(INCOMING))
-                .forEach(name -> deleteTree(images.folder.resolve(name)));
+                .forEach(name -> DirectoryTree.deleteUnchecked(images.folder.resolve(name)));
         return images;
     }
 
@@ -62,7 +62,7 @@ public final class ImageFolder implements ImageFiles {
 
     @Override
     public void giveUp(ImageUpload upload) {
-        deleteTree(upload.folder());
+        DirectoryTree.deleteUnchecked(upload.folder());
     }
 
     @Override
@@ -205,14 +205,6 @@ public final class ImageFolder implements ImageFiles {
         }
         try (var entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString()).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void deleteTree(Path tree) {
-        try {
-            DirectoryTree.delete(tree);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -119,12 +119,8 @@ final class LxcFolders {
     }
 
     void delete(String handle) {
-        try {
-            DirectoryTree.delete(containers().resolve(handle));
-            DirectoryTree.delete(logs(handle));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DirectoryTree.deleteUnchecked(containers().resolve(handle));
+        DirectoryTree.deleteUnchecked(logs(handle));
     }
 
     void rename(String handle, String newHandle) {

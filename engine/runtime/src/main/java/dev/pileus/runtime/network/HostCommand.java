@@ -1,6 +1,7 @@
 package dev.pileus.runtime.network;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,12 +106,8 @@ public final class HostCommand {
 
     /// Returns whether IPv6 is available and enabled on the host.
     public static boolean hasIpv6() {
-        var off = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
-        try {
-            return Files.exists(off) && Files.readString(off).strip().equals("0");
-        } catch (IOException e) {
-            return false;
-        }
+        return HostFiles.ofThisHost().number("proc/sys/net/ipv6/conf/all/disable_ipv6").orElse(1)
+                == 0;
     }
 
     public ApiException problem(String why) {

@@ -65,14 +65,14 @@ public final class DatabaseFolders {
     /// Deletes the marker file that records an unfinished departure from the cluster, once the
     /// member has left.
     public void endLeaving() {
-        delete(leaving);
+        DirectoryTree.deleteUnchecked(leaving);
     }
 
     /// Replaces the current database with the backup. Does nothing without a backup, since the
     /// current database is then the only one.
     public void bringBack() {
         if (Files.exists(before)) {
-            delete(current);
+            DirectoryTree.deleteUnchecked(current);
             move(before, current);
         }
     }
@@ -81,13 +81,13 @@ public final class DatabaseFolders {
     /// cannot leave half a backup for the next start to restore.
     public void forgetOld() {
         var discarded = before.resolveSibling("global.discarded");
-        delete(discarded);
+        DirectoryTree.deleteUnchecked(discarded);
         move(before, discarded);
-        delete(discarded);
+        DirectoryTree.deleteUnchecked(discarded);
     }
 
     public void deleteCurrent() {
-        delete(current);
+        DirectoryTree.deleteUnchecked(current);
     }
 
     private static void move(Path from, Path to) {
@@ -95,14 +95,6 @@ public final class DatabaseFolders {
             Files.move(from, to);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot rename " + from, e);
-        }
-    }
-
-    private static void delete(Path folder) {
-        try {
-            DirectoryTree.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete " + folder, e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.trust.files;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,6 +21,15 @@ public final class DirectoryTree {
     public static void delete(Path root) throws IOException {
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             Files.walkFileTree(root, new Deletion());
+        }
+    }
+
+    /// Works as [#delete], but throws an `UncheckedIOException`.
+    public static void deleteUnchecked(Path root) {
+        try {
+            delete(root);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + root, e);
         }
     }
 
