@@ -34,6 +34,10 @@ import org.newsclub.net.unix.AFUNIXSocketFactory;
 /// The OkHttp clients under one [ServerClient]: one for direct connections, one for the proxy and
 /// one for each unix socket, over one pool of connections and threads. Thread-safe.
 final class HttpClients implements AutoCloseable {
+    /// `pileus/VERSION`. Servers treat certain other values as requests from one of their members.
+    private static final String USER_AGENT =
+            PackagedText.read(HttpClients.class, "user-agent.txt").strip();
+
     private static final int NO_LIMIT = 10_000;
     private static final int IDLE_CONNECTIONS = 32;
 
@@ -209,7 +213,7 @@ final class HttpClients implements AutoCloseable {
         return chain.withConnectTimeout(milliseconds(limits.connect()), TimeUnit.MILLISECONDS)
                 .withReadTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS)
                 .withWriteTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS)
-                .proceed(request.newBuilder().header("User-Agent", UserAgent.TEXT).build());
+                .proceed(request.newBuilder().header("User-Agent", USER_AGENT).build());
     }
 
     /// Holds OkHttp's default host name verifier. It is initialised lazily, since creating a
@@ -221,13 +225,5 @@ final class HttpClients implements AutoCloseable {
     /// Converts a timeout for OkHttp: at least 1 ms, since 0 would disable it.
     static int milliseconds(Duration limit) {
         return Math.clamp(limit.toMillis(), 1, Integer.MAX_VALUE);
-    }
-
-    /// The `User-Agent` header: `pileus/VERSION`. Servers treat certain other values as requests
-    /// from a member of their own cluster.
-    static final class UserAgent {
-        static final String TEXT = PackagedText.read(UserAgent.class, "user-agent.txt").strip();
-
-        private UserAgent() {}
     }
 }

@@ -13,8 +13,6 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /// Exchanges JSON documents over a connection, each prefixed with its four-byte length. One thread
@@ -30,8 +28,6 @@ public final class FrameChannel implements AutoCloseable {
     static final int CALL_LIMIT = 8 << 20;
 
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(45);
-
-    private static final Logger LOG = LoggerFactory.getLogger(FrameChannel.class);
 
     private final DataInputStream in;
     private final OutputStream out;
@@ -50,7 +46,7 @@ public final class FrameChannel implements AutoCloseable {
                         .completeOnTimeout(false, handshakeTime.toMillis(), TimeUnit.MILLISECONDS)
                         .thenAccept(inTime -> {
                             if (!inTime) {
-                                closeTransport();
+                                TlsAcceptor.closeQuietly(transport);
                             }
                         });
     }
@@ -119,14 +115,6 @@ public final class FrameChannel implements AutoCloseable {
     @Override
     public void close() {
         endHandshake();
-        closeTransport();
-    }
-
-    private void closeTransport() {
-        try {
-            transport.close();
-        } catch (IOException e) {
-            LOG.debug("Cannot close a connection", e);
-        }
+        TlsAcceptor.closeQuietly(transport);
     }
 }

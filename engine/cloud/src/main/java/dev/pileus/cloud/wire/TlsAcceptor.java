@@ -160,7 +160,7 @@ public final class TlsAcceptor implements AutoCloseable {
         connections.remove(socket);
     }
 
-    private static void closeQuietly(Closeable socket) {
+    static void closeQuietly(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

@@ -73,9 +73,7 @@ public final class StateFiles {
                     throw new ApiException(409, "%s is still mounted".formatted(point));
                 });
         try {
-            if (Files.exists(folder)) {
-                DirectoryTree.delete(folder);
-            }
+            DirectoryTree.delete(folder);
         } catch (IOException e) {
             throw failure(folder, e);
         }

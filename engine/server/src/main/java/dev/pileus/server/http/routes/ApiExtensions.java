@@ -5,18 +5,16 @@ import java.util.List;
 
 /// The API extensions that this server implements and advertises, listed in `api-extensions.txt`.
 public final class ApiExtensions {
+    private static final List<String> NAMES =
+            PackagedText.read(ApiExtensions.class, "api-extensions.txt")
+                    .lines()
+                    .map(line -> line.replaceFirst("#.*", "").strip())
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+
     private ApiExtensions() {}
 
     public static List<String> all() {
-        return Holder.NAMES;
-    }
-
-    private static final class Holder {
-        static final List<String> NAMES =
-                PackagedText.read(ApiExtensions.class, "api-extensions.txt")
-                        .lines()
-                        .map(line -> line.replaceFirst("#.*", "").strip())
-                        .filter(name -> !name.isEmpty())
-                        .toList();
+        return NAMES;
     }
 }
