@@ -78,9 +78,7 @@ final class AclWorkflow extends FormWorkflow {
                 .note(
                         () ->
                                 fault().map(text -> new Note(Tone.DANGER, text))
-                                        .orElseGet(() ->
-                                                new Note(
-                                                        Tone.NEUTRAL, Phrase.of("acl.rules.note"))),
+                                        .orElseGet(() -> Note.neutral("acl.rules.note")),
                         name,
                         ingress.rules(),
                         egress.rules());

@@ -72,7 +72,7 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                     ConfigOptions.isDefinedPerMember(type)
                             ? "definitions.settings.own"
                             : "definitions.settings.notAtCreation";
-            return Optional.of(new Remark(Tone.DANGER, Phrase.of(key, misplaced.get())));
+            return Optional.of(Remark.danger(key, misplaced.get()));
         }
         var options = common(type);
         var known = options.stream().map(ConfigOption::key).toList();

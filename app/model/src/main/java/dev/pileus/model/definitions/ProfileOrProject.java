@@ -8,7 +8,6 @@ import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,10 +34,7 @@ public record ProfileOrProject(
     public List<Remark> obstacles() {
         return wanted instanceof Entity.Profile || wanted instanceof Entity.Project
                 ? List.of()
-                : List.of(
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of("definitions.create.unknown", wanted.name())));
+                : List.of(Remark.danger("definitions.create.unknown", wanted.name()));
     }
 
     @Override

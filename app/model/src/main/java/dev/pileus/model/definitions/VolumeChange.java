@@ -13,7 +13,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -138,12 +137,8 @@ public record VolumeChange(
     public List<Remark> cautions() {
         return kind == Kind.DELETE && !volume.usedBy().isEmpty()
                 ? List.of(
-                        new Remark(
-                                Tone.CAUTION,
-                                Phrase.of(
-                                        "definitions.delete.used",
-                                        title(volume),
-                                        volume.usedBy().size())))
+                        Remark.caution(
+                                "definitions.delete.used", title(volume), volume.usedBy().size()))
                 : List.of();
     }
 

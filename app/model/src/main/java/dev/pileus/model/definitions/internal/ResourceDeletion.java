@@ -51,10 +51,7 @@ public record ResourceDeletion(
         var unread =
                 subjects.stream()
                         .filter(one -> ResourceKinds.collectionOf(one).doubt(image).isPresent())
-                        .map(one ->
-                                new Remark(
-                                        Tone.DANGER,
-                                        Phrase.of("definitions.delete.unread", one.name())))
+                        .map(one -> Remark.danger("definitions.delete.unread", one.name()))
                         .toList();
         return new ResourceDeletion(users, commands, unread, left);
     }
