@@ -1,6 +1,5 @@
 package dev.pileus.desktop.actions;
 
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;

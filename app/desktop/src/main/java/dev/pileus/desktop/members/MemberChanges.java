@@ -1,6 +1,5 @@
 package dev.pileus.desktop.members;
 
-import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
@@ -8,7 +7,6 @@ import dev.pileus.model.definitions.PoolVolumes;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
-import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
@@ -16,8 +14,6 @@ import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
