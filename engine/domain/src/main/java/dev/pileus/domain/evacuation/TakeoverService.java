@@ -128,12 +128,11 @@ public final class TakeoverService {
 
     private void fence(Takeover takeover, StoredInstance instance) {
         try {
-            requireCurrent(takeover);
-            takeover.rootMount(instance).fence(database, volumes.of(instance));
+            takeover.rootMount(instance).fence(database, volumes.of(instance), takeover::isCurrent);
             if (instance.wasUp()) {
                 for (var volume : database.read(reader -> Volumes.sharedOf(reader, instance))) {
                     requireCurrent(takeover);
-                    custody.revoke(volume, takeover.source());
+                    custody.revoke(volume, takeover.source(), takeover::isCurrent);
                 }
             }
         } catch (ApiException e) {
@@ -143,8 +142,7 @@ public final class TakeoverService {
         }
     }
 
-    /// Throws 409 if this member has lost the takeover. Must directly precede a fence, which on RBD
-    /// blocklists the image's current user, even if that is the instance's new member.
+    /// Throws 409 if this member has lost the takeover.
     private void requireCurrent(Takeover takeover) {
         if (!database.readLatest(takeover::isCurrent)) {
             throw cancelled();
@@ -194,13 +192,16 @@ public final class TakeoverService {
             // Fences the volume again: the offline member may have remounted it between the first
             // fence and the move.
             if (!volumes.of(instance).isMounted()) {
-                if (!database.readLatest(takeover::isCurrent)) {
-                    return;
-                }
-                volumes.of(instance).fence();
+                volumes.of(instance).fence(() -> requireCurrent(takeover));
+                // The fence may have stalled after its confirmation.
+                requireCurrent(takeover);
             }
             power.start(held, instance);
         } catch (ApiException e) {
+            if (!database.readLatest(takeover::isCurrent)) {
+                LOG.info("Has lost the takeover of {}: {}", instance.url(), e.text());
+                return;
+            }
             LOG.error("Cannot start {}: {}", instance.url(), e.text());
             warnings.raise(
                     WarningSubject.of(WarningType.INSTANCE_NOT_STARTED, here.id(), instance.url()),

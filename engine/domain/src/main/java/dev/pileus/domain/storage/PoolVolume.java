@@ -206,13 +206,14 @@ public final class PoolVolume {
         driver.expectRename(name);
     }
 
-    public void fence() {
-        driver.fence(name);
+    /// Revokes other members' access; see [VolumeDriver#fence(VolumeName, Runnable)].
+    public void fence(Runnable confirm) {
+        driver.fence(name, confirm);
     }
 
     /// Revokes the access to this shared volume of the cluster member with the given row ID.
-    public void fence(long member) {
-        driver.fence(name, Long.toString(member));
+    public void fence(long member, Runnable confirm) {
+        driver.fence(name, Long.toString(member), confirm);
     }
 
     public void resize(long bytes) {

@@ -64,7 +64,8 @@ public final class SharedOrphans {
     private static void delete(PoolVolume orphan) {
         try {
             if (!orphan.has(PoolFeature.MULTI_MOUNT)) {
-                orphan.fence();
+                // Needs no confirmation: an orphan never gets another owner.
+                orphan.fence(() -> {});
             }
             orphan.delete();
         } catch (ApiException e) {

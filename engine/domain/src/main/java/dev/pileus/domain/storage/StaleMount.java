@@ -6,6 +6,8 @@ import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.members.MembersReader;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /// The database record of a shared volume that a member may still have mounted, although its access
 /// has been or will be revoked by fencing. That member must unmount the volume and delete this row
@@ -94,14 +96,40 @@ public record StaleMount(
     /// the outcome.
     ///
     /// @param files the volume under its current name
-    /// @throws ApiException unless the fencing is confirmed
-    public void fence(Database database, PoolVolume files) {
+    /// @param responsible tests whether the fencing is still this member's task
+    /// @throws ApiException unless the fencing is confirmed; 409 if the task has been reassigned
+    public void fence(Database database, PoolVolume files, Predicate<Reader> responsible) {
+        var begun = new AtomicBoolean();
+        Runnable confirm =
+                () -> {
+                    if (!database.readLatest(responsible::test)) {
+                        throw new ApiException(
+                                409,
+                                "This member is no longer responsible for volume \"%s\""
+                                        .formatted(volume.name()));
+                    }
+                    begun.set(true);
+                };
         try {
-            files.withTemporaries(owner).forEach(one -> one.fence(member));
+            files.withTemporaries(owner).forEach(one -> one.fence(member, confirm));
         } catch (ApiException e) {
-            database.change(_ -> store(false));
+            database.change(reader -> {
+                if (responsible.test(reader)) {
+                    return store(false);
+                }
+                return begun.get() ? renew(reader) : Batch.empty();
+            });
             throw e;
         }
-        database.change(_ -> store(true));
+        database.change(reader -> responsible.test(reader) ? store(true) : renew(reader));
+    }
+
+    /// Returns the batch that makes the member clean up again after an outdated fence. It neither
+    /// confirms the successor's fence nor requests another, which would hit the new owner.
+    private Batch renew(Reader reader) {
+        return store(
+                on(reader, member).stream()
+                        .filter(mount -> mount.isOf(volume.kind(), owner))
+                        .allMatch(StaleMount::fenced));
     }
 }

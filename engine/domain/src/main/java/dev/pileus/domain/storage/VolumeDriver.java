@@ -110,8 +110,10 @@ public interface VolumeDriver {
     /// can still [#unmount] the volume, losing its unwritten data, and mount it anew once it is
     /// free.
     ///
+    /// @param confirm runs after the clients to revoke are identified and before any is revoked,
+    ///   and throws to abort. However long the call stalls, it spares clients that connect later.
     /// @throws dev.pileus.api.ApiException unless it is proved that the other member cannot write
-    default void fence(VolumeName volume) {
+    default void fence(VolumeName volume, Runnable confirm) {
         throw new ApiException(500, "The storage driver cannot revoke another member's access");
     }
 
@@ -120,11 +122,12 @@ public interface VolumeDriver {
     /// to all of their volumes.
     ///
     /// @param member that member's value of [PoolDriver#MEMBER]
-    default void fence(VolumeName volume, String member) {
+    /// @param confirm as in [#fence(VolumeName, Runnable)]
+    default void fence(VolumeName volume, String member, Runnable confirm) {
         if (features().contains(PoolFeature.MULTI_MOUNT)) {
             throw new ApiException(500, "The storage driver cannot revoke one member's access");
         }
-        fence(volume);
+        fence(volume, confirm);
     }
 
     /// Changes a volume's quota, also while it is mounted.

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -164,18 +165,21 @@ public final class VolumeCustody {
     /// Revokes an offline member's access to a volume on a shared pool by fencing, even if its
     /// instances use the volume.
     ///
+    /// @param responsible tests whether this is still the task of this member
     /// @throws ApiException unless it is confirmed that the member can no longer write
-    public void revoke(StoredVolume volume, long member) {
+    public void revoke(StoredVolume volume, long member, Predicate<Reader> responsible) {
         var files = places.of(volume);
         if (files.has(PoolFeature.MULTI_MOUNT)) {
             var mount = staleMount(volume, member);
             database.change(_ -> mount.store(false));
-            mount.fence(database, files);
+            mount.fence(database, files, responsible);
             return;
         }
         database.change(reader -> {
             var now = VolumesService.latest(reader, volume.id());
-            return now.member() == member ? reassign(reader, now, here.id()) : Batch.empty();
+            return now.member() == member && responsible.test(reader)
+                    ? reassign(reader, now, here.id())
+                    : Batch.empty();
         });
         alone(volume.id(), this::fenceOthers);
         if (!database.readLatest(reader -> unfenced(reader, volume)).isEmpty()) {
@@ -190,8 +194,10 @@ public final class VolumeCustody {
     /// volume's lock, so it cannot meanwhile be handed to a member that is being fenced.
     private void fenceOthers(StoredVolume volume) {
         if (volume.member() == here.id()) {
+            Predicate<Reader> holds =
+                    reader -> VolumesService.latest(reader, volume.id()).member() == here.id();
             database.readLatest(reader -> unfenced(reader, volume))
-                    .forEach(mount -> mount.fence(database, places.of(volume)));
+                    .forEach(mount -> mount.fence(database, places.of(volume), holds));
         }
     }
 

@@ -25,7 +25,7 @@ class StaleMountCleanupTest {
                     () -> {
                         cluster.database.change(_ -> takeover.insert());
                         cluster.database.change(_ -> takeover.assign(instance, 1));
-                        takeover.rootMount(instance).fence(cluster.database, root);
+                        takeover.rootMount(instance).fence(cluster.database, root, _ -> true);
                     };
 
             cluster.on("m3").cleanup(new SlowReadsDatabase(cluster.database, select, fence)).run();

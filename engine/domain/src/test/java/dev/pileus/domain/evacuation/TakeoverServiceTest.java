@@ -1,19 +1,26 @@
 package dev.pileus.domain.evacuation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.OtherDatabase;
 import dev.pileus.domain.instances.SharedPoolCluster;
 import dev.pileus.domain.instances.SharedPoolMember;
+import dev.pileus.domain.storage.StaleMount;
 import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The target m1 stalls while it takes an instance from m3, and loses the takeover to m2.
 class TakeoverServiceTest {
@@ -68,6 +75,66 @@ class TakeoverServiceTest {
         m1.takeovers.resume();
 
         assertThat(cluster.fs.writers(VolumeName.custom("default", "data"))).contains("m3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m3, false", "m3, true", "m1, false", "m1, true"})
+    void sparesTheNewOwnerAfterStallingInsideAFence(String location, boolean confirmed)
+            throws InterruptedException {
+        cluster.on("m3").launch("c1", "rbd");
+        interruptHealingOn(location);
+        stallInFence(
+                confirmed,
+                () -> {
+                    cluster.cutOff("m1", "m3");
+                    assertThat(cluster.on("m2").heal()).isEmpty();
+                });
+
+        m1.takeovers.resume();
+
+        assertThat(cluster.rbd.writers(ROOT)).containsExactly("m2");
+        assertThat(cluster.running("c1")).doesNotContain("m1");
+        assertThat(cluster.warned()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sparesTheNewHolderOfACustomVolume(boolean confirmed) {
+        var m2 = cluster.on("m2");
+        var volume = cluster.on("m3").createVolume("rbd", "data");
+        cluster.cutOff("m3");
+        stallInFence(
+                confirmed,
+                () -> {
+                    cluster.cutOff("m1", "m3");
+                    m2.launch("c2", "local", "rbd/data");
+                    if (confirmed) {
+                        throw new ApiException(503, "Ceph does not answer");
+                    }
+                });
+
+        assertThatThrownBy(() -> m1.custody.reachable(volume)).isInstanceOf(ApiException.class);
+
+        assertThat(cluster.rbd.writers(VolumeName.custom("default", "data"))).containsExactly("m2");
+        assertThat(cluster.database.read(StaleMount::all))
+                .isNotEmpty()
+                .allMatch(StaleMount::fenced);
+    }
+
+    /// Runs an action within the next fence, before or after its confirmation.
+    private void stallInFence(boolean confirmed, Runnable meanwhile) {
+        var stalled = new AtomicBoolean();
+        Runnable once =
+                () -> {
+                    if (!stalled.getAndSet(true)) {
+                        meanwhile.run();
+                    }
+                };
+        if (confirmed) {
+            cluster.rbd.whileBlocklisting = once;
+        } else {
+            cluster.rbd.whileFencing = once;
+        }
     }
 
     /// Leaves m1's takeover unfinished at the fence during which the instance has this location.

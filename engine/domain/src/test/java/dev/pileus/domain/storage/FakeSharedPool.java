@@ -15,6 +15,9 @@ public final class FakeSharedPool {
     /// Runs before each fence, and may throw.
     public volatile Runnable whileFencing = () -> {};
 
+    /// Runs between the confirmation of a fence and its effect, and may throw.
+    public volatile Runnable whileBlocklisting = () -> {};
+
     private final Path folder;
     private final Set<PoolFeature> features;
 
@@ -95,22 +98,27 @@ public final class FakeSharedPool {
         }
 
         @Override
-        public void fence(VolumeName volume) {
-            revoke(mount -> mount.volume().equals(volume) && !mount.member().equals(member));
+        public void fence(VolumeName volume, Runnable confirm) {
+            revoke(
+                    mount -> mount.volume().equals(volume) && !mount.member().equals(member),
+                    confirm);
         }
 
         @Override
-        public void fence(VolumeName volume, String other) {
+        public void fence(VolumeName volume, String other, Runnable confirm) {
             if (features.contains(PoolFeature.MULTI_MOUNT)) {
-                revoke(mount -> mount.member().equals(other));
+                revoke(mount -> mount.member().equals(other), confirm);
             } else {
-                fence(volume);
+                fence(volume, confirm);
             }
         }
 
-        private void revoke(Predicate<Mount> which) {
+        private void revoke(Predicate<Mount> which, Runnable confirm) {
             whileFencing.run();
-            mounts.replaceAll((mount, access) -> access && !which.test(mount));
+            var found = mounts.keySet().stream().filter(which).toList();
+            confirm.run();
+            whileBlocklisting.run();
+            mounts.replaceAll((mount, access) -> access && !found.contains(mount));
         }
     }
 }

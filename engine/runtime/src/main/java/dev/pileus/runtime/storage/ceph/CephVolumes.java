@@ -244,7 +244,7 @@ final class CephVolumes extends MountedVolumes {
     /// Revokes other members' access to a volume: blocklists the Ceph client that holds the RBD
     /// image's lock and any other that has the image open, then releases the lock.
     @Override
-    public void fence(VolumeName volume) {
+    public void fence(VolumeName volume, Runnable confirm) {
         var image = names.image(volume);
         images.info(image)
                 .map(info -> images.lock(info.id()))
@@ -252,6 +252,7 @@ final class CephVolumes extends MountedVolumes {
                     var holder = lock.holder();
                     var clients = new TreeSet<>(images.watchers(image));
                     holder.ifPresent(held -> clients.add(ImageHolder.of(held.cookie()).address()));
+                    confirm.run();
                     if (!clients.isEmpty()) {
                         new Blocklist(images.client()).fence(clients);
                     }

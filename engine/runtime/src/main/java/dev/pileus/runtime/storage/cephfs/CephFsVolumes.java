@@ -173,8 +173,8 @@ final class CephFsVolumes extends MountedVolumes {
     }
 
     @Override
-    public void fence(VolumeName volume, String member) {
-        pool.clients().fence(member);
+    public void fence(VolumeName volume, String member, Runnable confirm) {
+        pool.clients().fence(member, confirm);
     }
 
     @Override

@@ -43,8 +43,12 @@ record MemberClients(CephClient client, CephFsKeys keys) {
     }
 
     /// Blocklists a member's client, if it has one. The metadata server then ends its session.
-    void fence(String member) {
-        address(member).ifPresent(address -> new Blocklist(client).fence(List.of(address)));
+    ///
+    /// @param confirm runs once the client is identified, and throws to spare it
+    void fence(String member, Runnable confirm) {
+        var recorded = address(member);
+        confirm.run();
+        recorded.ifPresent(address -> new Blocklist(client).fence(List.of(address)));
     }
 
     private Optional<String> address(String member) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.testkit.CephCluster;
@@ -85,7 +86,7 @@ class CephSharingIT {
         assertThatThrownBy(() -> m2.volumes().delete(DISK))
                 .hasMessageContaining("in use by another member");
 
-        m2.volumes().fence(DISK);
+        m2.volumes().fence(DISK, () -> {});
 
         assertThatIOException().isThrownBy(() -> store(lost.resolve("f"), "too late"));
         store(spared.resolve("f"), "another client of the same address");
@@ -179,12 +180,43 @@ class CephSharingIT {
         try {
             assertThatThrownBy(() -> member.volumes().exists(DISK))
                     .hasMessageContaining("Ceph does not answer");
-            assertThatThrownBy(() -> member.volumes().fence(DISK))
+            assertThatThrownBy(() -> member.volumes().fence(DISK, () -> {}))
                     .hasMessageContaining("Ceph does not answer");
             assertThatThrownBy(member::usage).hasMessageContaining("Ceph does not answer");
         } finally {
             ceph.resume();
         }
+    }
+
+    @Test
+    void aStalledFenceSparesTheNextOwner() throws IOException {
+        var m1 = first("stalled").create();
+        var m2 = another(m1);
+        var m3 = another(m1);
+        m1.volumes().create(DISK, SMALL);
+        m1.volumes().mount(DISK);
+
+        m2.volumes()
+                .fence(
+                        DISK,
+                        () -> {
+                            m3.volumes().fence(DISK, () -> {});
+                            m3.volumes().mount(DISK);
+                        });
+        assertThatThrownBy(() ->
+                        m2.volumes()
+                                .fence(
+                                        DISK,
+                                        () -> {
+                                            throw new ApiException(409, "outdated");
+                                        }))
+                .hasMessageContaining("outdated");
+
+        store(m3.volumes().path(DISK).resolve("f"), "still writable");
+        assertThatThrownBy(() -> m2.volumes().mount(DISK))
+                .hasMessageContaining("in use by another member");
+        m1.volumes().unmount(DISK);
+        m3.volumes().unmount(DISK);
     }
 
     private CephMember first(String osdPool) {

@@ -138,7 +138,7 @@ class CephFsVolumesIT extends VolumeDriverContract {
         var file = other.volumes().mount(volume).resolve("f");
         store(file, "two");
 
-        driver().fence(volume, other.id());
+        driver().fence(volume, other.id(), () -> {});
 
         assertThatIOException().isThrownBy(() -> store(file, "too late"));
         assertThat(read(volume)).isEqualTo("two");
