@@ -37,13 +37,13 @@ final class PoolFullCheck implements HealthCheck {
                                     .findFirst()
                             : Optional.<PoolUsage>empty();
             if (shared.isPresent()) {
-                judge(run, pool.name(), "", shared.get());
+                judge(run, pool, "", shared.get());
                 continue;
             }
             for (var member : members) {
                 usage(run, member, pool.name())
                         .ifPresentOrElse(
-                                usage -> judge(run, pool.name(), member, usage),
+                                usage -> judge(run, pool, member, usage),
                                 () -> run.couldNotAsk(member));
             }
         }
@@ -74,13 +74,16 @@ final class PoolFullCheck implements HealthCheck {
     /// 90 %.
     ///
     /// @param member empty for a shared pool or a standalone server
-    private static void judge(CheckRun run, String pool, String member, PoolUsage usage) {
+    private static void judge(CheckRun run, StoragePool stored, String member, PoolUsage usage) {
+        var pool = stored.name();
         var space = usage.space();
         var inodes = usage.inodes();
         double share = Math.max(share(space), share(inodes));
         if (share <= WARNING) {
             return;
         }
+        // The engine reports the metadata blocks of a thin pool as its inodes.
+        boolean metadata = stored.driver().equals("lvm") && share(inodes) > share(space);
         run.found(
                 share > ERROR ? Severity.ERROR : Severity.WARNING,
                 member.isEmpty() ? pool : pool + "@" + member,
@@ -91,8 +94,13 @@ final class PoolFullCheck implements HealthCheck {
                                 "health.pool.space",
                                 new Phrase.Bytes(space.used()),
                                 new Phrase.Bytes(space.total()))
-                        : Phrase.of("health.pool.inodes", inodes.used(), inodes.total()),
-                Remedy.show(Phrase.of("health.pool.advice"), new Entity.StoragePool(pool)));
+                        : Phrase.of(
+                                metadata ? "health.pool.metadata" : "health.pool.inodes",
+                                inodes.used(),
+                                inodes.total()),
+                Remedy.show(
+                        Phrase.of(metadata ? "health.pool.metadata.advice" : "health.pool.advice"),
+                        new Entity.StoragePool(pool)));
     }
 
     /// Returns the finding's magnitude, whose growth ends a mute: the used percentage, rounded down

@@ -157,6 +157,14 @@ class WorkloadChecksTest {
     }
 
     @Test
+    void poolFullNamesTheMetadataOfAThinPool() {
+        cluster.pools.set(0, HealthScene.pool("default", "lvm", "Created"));
+        cluster.facts.put("m1", facts("7.0.2", "10.0", "x", 0, usage(1, 91)));
+        assertThat(said(cluster.finding(CheckCode.POOL_FULL).message()))
+                .contains("91% full", "metadata blocks");
+    }
+
+    @Test
     void poolFullLeavesOutObjectPools() {
         cluster.pools.add(HealthScene.pool("s3", "cephobject", "Created"));
         assertThat(cluster.outcome(CheckCode.POOL_FULL)).isEqualTo("passed");

@@ -46,6 +46,12 @@ final class Lvm {
                 .findFirst();
     }
 
+    /// Returns the usage of the metadata of the thin pool `GROUP/POOL`.
+    static ThinMetadata metadata(String thinPool) {
+        var row = report("lvs", "lv_metadata_size,metadata_percent", thinPool).getFirst();
+        return new ThinMetadata(thinPool, Long.parseLong(row[0]), percent(row[1]));
+    }
+
     /// Returns the paths of a volume group's physical volumes.
     static List<String> devices(String group) {
         return report("vgs", "pv_name", group).stream().map(row -> row[0]).toList();
@@ -58,15 +64,19 @@ final class Lvm {
 
     private static LogicalVolume volume(String[] row) {
         var size = Long.parseLong(row[3]);
-        var percent = row[4].isEmpty() ? 0 : Double.parseDouble(row[4].replace(',', '.'));
+
         return new LogicalVolume(
                 row[0],
                 row[1].equals("thin-pool"),
                 row[2],
                 size,
-                (long) (size * percent / 100),
+                (long) (size * percent(row[4]) / 100),
                 Long.parseLong(row[5]),
                 tags(row[6]));
+    }
+
+    private static double percent(String column) {
+        return column.isEmpty() ? 0 : Double.parseDouble(column.replace(',', '.'));
     }
 
     private static Set<String> tags(String list) {

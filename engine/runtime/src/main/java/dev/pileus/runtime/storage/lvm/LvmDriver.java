@@ -143,8 +143,10 @@ public final class LvmDriver implements PoolDriver {
 
     @Override
     public PoolUsage usage(String pool, Map<String, String> config) {
-        var thinPool = Lvm.volumes(source(pool, config).thinPoolPath()).getFirst();
-        return new PoolUsage(new Usage(thinPool.used(), thinPool.size()), new Usage(0, 0));
+        var path = source(pool, config).thinPoolPath();
+        var thinPool = Lvm.volumes(path).getFirst();
+        return new PoolUsage(
+                new Usage(thinPool.used(), thinPool.size()), Lvm.metadata(path).blocks());
     }
 
     @Override

@@ -67,6 +67,7 @@ record LvmStore(String group, String thinPool) implements LabelStore {
 
     @Override
     public void snapshot(String origin, String id, Label label) {
+        Lvm.metadata(group + "/" + thinPool).requireRoom();
         clone(origin, id, label);
     }
 

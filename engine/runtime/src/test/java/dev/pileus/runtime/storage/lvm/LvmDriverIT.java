@@ -127,6 +127,9 @@ class LvmDriverIT extends VolumeDriverContract {
             config.put("size", "96MiB");
             DRIVER.activate("p", config);
             assertThat(DRIVER.usage("p", config).space().total()).isEqualTo(96 * MIB);
+            var metadata = DRIVER.usage("p", config).inodes();
+            assertThat(metadata.total()).isEqualTo(2048);
+            assertThat(metadata.used()).isBetween(1L, 512L);
             DRIVER.delete("p", config);
             assertThat(disk.signatures()).isEmpty();
         }
