@@ -1,6 +1,5 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.api.Flags;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -15,6 +14,7 @@ import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
 import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.definitions.MemberDevices;
+import dev.pileus.model.definitions.internal.PoolErasures;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
@@ -318,12 +318,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private List<String> wiped() {
         var settings = new TreeMap<>(grid.map(MemberGrid::values).orElse(Map.of()));
         settings.put("", common());
-        return settings.entrySet().stream()
-                .filter(one -> Flags.isOn(one.getValue().getOrDefault("source.wipe", "")))
-                .map(one ->
-                        (one.getKey().isEmpty() ? "" : one.getKey() + ":")
-                                + one.getValue().getOrDefault("source", ""))
-                .toList();
+        return PoolErasures.of(settings);
     }
 
     /// Submits the request. Unchanged members are omitted, and removed keys are sent with empty

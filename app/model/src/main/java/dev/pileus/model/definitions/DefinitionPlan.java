@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
+import dev.pileus.model.definitions.internal.PoolErasures;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -227,6 +228,9 @@ public record DefinitionPlan(
 
         @Override
         public void run(ServerApi server) {
+            if (wanted.kind() == Kind.POOL) {
+                refuseUnplannedErasures(server);
+            }
             try {
                 wanted.create(server, common);
             } catch (ClientException failure) {
@@ -237,6 +241,19 @@ public record DefinitionPlan(
                     throw failure;
                 }
                 throw new FailedException(resultByMember(server), FailedException.wordsOf(failure));
+            }
+        }
+
+        /// Fails if the members' current settings erase a disk that the plan does not show. Another
+        /// client may have changed them, and the cluster image does not hold them.
+        private void refuseUnplannedErasures(ServerApi server) {
+            var disks = new ArrayList<>(PoolErasures.read(server, wanted.name(), members));
+            disks.removeAll(wanted.wiped());
+            disks.removeAll(PoolErasures.of(wanted.members()));
+            if (!disks.isEmpty()) {
+                throw new FailedException(
+                        Phrase.of(
+                                "definitions.wipes.unplanned", Phrase.firstOf(disks, NAMED, ", ")));
             }
         }
 
