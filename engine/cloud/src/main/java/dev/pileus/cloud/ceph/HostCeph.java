@@ -78,6 +78,9 @@ public final class HostCeph implements CephSetup {
         var location = "root=" + CephNames.ROOT + " host=" + CephNames.member(member);
         exclusively(() -> {
             client.set("osd", "crush_location", location);
+            // With this option, Ceph 19.2.0 to 19.2.3 format OSDs that can crash for good
+            // (https://tracker.ceph.com/issues/70390). Older versions ignore the line.
+            client.set("osd", "bluestore_elastic_shared_blobs", "false");
             osds.add(member, disk, device);
         });
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -208,5 +209,24 @@ class HostCephTest {
     void quotesWordsThatSystemdWouldSplitOrExpand() {
         assertThat(ServiceUnit.commandLine(List.of("/opt/my tool", "--to=a", "5%$x\"", "")))
                 .isEqualTo("\"/opt/my tool\" --to=a \"5%%$$x\\\"\" \"\"");
+    }
+
+    @Test
+    void turnsOffElasticSharedBlobsBeforeItFormatsAnOsd() {
+        var atFormat = new ArrayList<String>();
+        host.configure(ACCESS);
+        ceph.answer(
+                "ceph-osd",
+                () -> {
+                    atFormat.add(CephFiles.read(files.conf()).orElseThrow());
+                    return "";
+                });
+
+        host.addOsd("d", LOOP, "");
+
+        assertThat(atFormat)
+                .singleElement()
+                .asString()
+                .contains("bluestore_elastic_shared_blobs = false");
     }
 }
