@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 /// The words that the initiator shows and the administrator types on each server. Only [#text]
 /// reveals them.
 public final class Passphrase {
-    /// The number of words in a generated passphrase, and the minimum that is accepted.
+    /// The number of words in a generated passphrase.
     public static final int WORDS = 4;
+
+    /// The minimum number of characters, without spaces, in a passphrase of fewer words.
+    private static final int CHARACTERS = 16;
 
     private static final Pattern SEPARATOR = Pattern.compile("(?U)\\s+");
 
@@ -37,12 +40,14 @@ public final class Passphrase {
     /// Parses a passphrase, whose words need not be in the word list. Ignores case, spacing and the
     /// full-width forms of a Japanese keyboard.
     ///
-    /// @throws CloudException if there are fewer words than [#WORDS]
+    /// @throws CloudException if it is too short, or only a part of a generated passphrase
     public static Passphrase parse(String text) {
         var words =
                 split(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT));
-        if (words.size() < WORDS) {
-            throw CloudException.of("session.passphrase.short", WORDS, words.size());
+        boolean longSecret =
+                String.join("", words).length() >= CHARACTERS && !VOCABULARY.containsAll(words);
+        if (words.size() < WORDS && !longSecret) {
+            throw CloudException.of("session.passphrase.short", WORDS, words.size(), CHARACTERS);
         }
         return new Passphrase(words);
     }

@@ -35,7 +35,8 @@ class PassphraseTest {
     void refusesFewerThanFourWordsWithoutQuotingThem() {
         assertThatThrownBy(() -> Passphrase.parse("acorn zebra lemon"))
                 .isInstanceOf(CloudException.class)
-                .hasMessage("A passphrase has at least 4 words; this one has 3.");
+                .hasMessage(
+                        "A passphrase has at least 4 words; this one has 3. A preseed may instead have a secret of 16 characters or more.");
     }
 
     @Test
@@ -57,5 +58,17 @@ class PassphraseTest {
                         .containsExactly(word);
             }
         }
+    }
+
+    @Test
+    void acceptsOneLongWordButNoPartOfAGeneratedPassphrase() {
+        var three =
+                Passphrase.VOCABULARY.stream().filter(word -> word.length() >= 6).limit(3).toList();
+
+        assertThat(Passphrase.parse("Example0Example1").text()).isEqualTo("example0example1");
+        assertThatThrownBy(() -> Passphrase.parse("Example0Example"))
+                .hasMessageContaining("16 characters");
+        assertThatThrownBy(() -> Passphrase.parse(String.join(" ", three)))
+                .hasMessageContaining("this one has 3");
     }
 }
