@@ -20,7 +20,7 @@ import java.util.Optional;
 /// choice to the proposal.
 ///
 /// @param localDriver of the pool `local`, or [#NO_POOL]
-/// @param filters choose the disks of the servers that name none
+/// @param filters choose the disks for each purpose for which a server names none
 public record CloudPreseed(
         Session session,
         List<Server> systems,
@@ -142,10 +142,6 @@ public record CloudPreseed(
             List<NamedDisk> osds) {
         public Server {
             osds = List.copyOf(osds);
-        }
-
-        boolean namesDisks() {
-            return local.isPresent() || !osds.isEmpty();
         }
     }
 

@@ -32,6 +32,7 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
             var host = survey.server(proposed.name()).orElseThrow().report().orElseThrow();
             members.add(member(preseed, host, proposed, disks));
         }
+        disks.checkUsed(preseed.systems());
         disks.checkCounts();
         var spec = proposal.withMembers(members);
         if (survey.existing().isPresent()) {

@@ -24,8 +24,9 @@ final class PreseedDisks {
     private final CloudPreseed.Filters filters;
     private final boolean resumes;
     private final List<Notice> notices;
+
+    /// The number of disks that each filter has chosen; absent if it applied to no server.
     private final Map<DiskFilter, Integer> matches = new HashMap<>();
-    private boolean filtered;
 
     /// Creates a disk selector for the preseed's filters.
     ///
@@ -39,8 +40,7 @@ final class PreseedDisks {
 
     /// Returns the member with the preseed's disks in place of the proposed ones.
     CloudSpec.Member choose(CloudPreseed.Server system, HostReport host, CloudSpec.Member member) {
-        var selection = new Selection(host, member);
-        var chosen = system.namesDisks() ? selection.named(system) : selection.matched();
+        var chosen = new Selection(host, member).choose(system);
         for (var disk : host.disks()) {
             if (disk.state() == Disk.State.CLAIMED
                     && (among(member.osds(), disk).isPresent()
@@ -83,14 +83,25 @@ final class PreseedDisks {
                 .anyMatch(named -> links.contains(named.path()));
     }
 
+    /// Reports the filters that cannot apply, because every system names disks for their purpose.
+    void checkUsed(List<CloudPreseed.Server> systems) {
+        if (!filters.ceph().isEmpty() && systems.stream().noneMatch(one -> one.osds().isEmpty())) {
+            notices.add(Notice.error("preseed.filter.unused", "ceph"));
+        }
+        if (!filters.local().isEmpty()
+                && systems.stream().allMatch(one -> one.local().isPresent())) {
+            notices.add(Notice.error("preseed.filter.unused", "local"));
+        }
+    }
+
     /// Checks the number of disks that each filter matched against its `find_min` and `find_max`.
     /// Call it after the disks of all servers are chosen.
     void checkCounts() {
-        if (!filtered) {
-            return;
-        }
+
         for (var filter :
-                Stream.concat(filters.ceph().stream(), filters.local().stream()).toList()) {
+                Stream.concat(filters.ceph().stream(), filters.local().stream())
+                        .filter(matches::containsKey)
+                        .toList()) {
             int count = matches.getOrDefault(filter, 0);
             if (count < filter.min()) {
                 notices.add(Notice.error("preseed.filter.few", filter.find(), count, filter.min()));
@@ -117,9 +128,13 @@ final class PreseedDisks {
             this.proposed = proposed;
         }
 
-        CloudSpec.Member named(CloudPreseed.Server system) {
-            var osds = system.osds().stream().flatMap(disk -> resolve(disk).stream()).toList();
-            return proposed.withDisks(system.local().flatMap(this::resolve), osds);
+        /// Takes the named disks first, so that no filter gets them. Then applies the filters of
+        /// each purpose without a named disk, Ceph's first, as MicroCloud does.
+        CloudSpec.Member choose(CloudPreseed.Server system) {
+            var namedOsds = system.osds().stream().flatMap(disk -> resolve(disk).stream()).toList();
+            var namedLocal = system.local().flatMap(this::resolve);
+            var osds = system.osds().isEmpty() ? matchOsds() : namedOsds;
+            return proposed.withDisks(system.local().isEmpty() ? matchLocal() : namedLocal, osds);
         }
 
         private Optional<DiskChoice> resolve(NamedDisk named) {
@@ -144,16 +159,18 @@ final class PreseedDisks {
             return Optional.empty();
         }
 
-        /// Returns the member with the disks that the filters match. Applies Ceph's filters before
-        /// those of the local pool, as MicroCloud does.
-        CloudSpec.Member matched() {
-            filtered = true;
+        private List<DiskChoice> matchOsds() {
             var osds = new ArrayList<DiskChoice>();
             for (var filter : filters.ceph()) {
                 osds.addAll(take(filter, proposed.osds(), Integer.MAX_VALUE));
             }
+            return osds;
+        }
+
+        private Optional<DiskChoice> matchLocal() {
             var local = Optional.<DiskChoice>empty();
             for (var filter : filters.local()) {
+                matches.putIfAbsent(filter, 0);
                 if (local.isEmpty()) {
                     local =
                             take(filter, proposed.local().stream().toList(), 1).stream()
@@ -163,7 +180,7 @@ final class PreseedDisks {
             if (local.isEmpty() && !filters.local().isEmpty()) {
                 notices.add(Notice.warning("preseed.filter.no-local", host.name()));
             }
-            return proposed.withDisks(local, osds);
+            return local;
         }
 
         /// Takes up to `limit` of the server's remaining disks that match a filter, beginning with

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PreseedDisksTest {
     private static final Disk FREE = free("sdb", "ssd", 100);
@@ -149,6 +151,34 @@ class PreseedDisksTest {
         assertThat(keys()).containsExactly("preseed.disk.replaced");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'local: {path: /dev/sdb}', ceph", "'ceph: [{path: /dev/sdc}]', local"})
+    void filtersThePurposeWithoutANamedDisk(String named, String filtered) {
+        var chosen =
+                choose(
+                        "systems: [{name: a, storage: {%s}}]\nstorage: {%s: [{find: size > 1GB}]}"
+                                .formatted(named, filtered),
+                        LARGE,
+                        FREE);
+
+        assertThat(chosen.local()).contains(DiskChoice.of(FREE, false));
+        assertThat(chosen.osds()).containsExactly(DiskChoice.of(LARGE, false));
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void refusesFiltersThatNoSystemUses() {
+        choose(
+                """
+                systems: [{name: a, storage: {local: {path: /dev/sdb}, ceph: [{path: /dev/sdc}]}}]
+                storage: {local: [{find: size > 1GB}], ceph: [{find: size > 1GB}]}
+                """,
+                FREE,
+                LARGE);
+
+        assertThat(keys()).containsExactly("preseed.filter.unused", "preseed.filter.unused");
+    }
+
     private Member named(String osds, Disk... disks) {
         return choose("systems: [{name: a, storage: {ceph: [" + osds + "]}}]", disks);
     }
@@ -161,6 +191,7 @@ class PreseedDisksTest {
         var preseed = read(text);
         var choice = new PreseedDisks(preseed.filters(), resumes, notices);
         var member = choice.choose(preseed.systems().getFirst(), host("a", disks), proposed);
+        choice.checkUsed(preseed.systems());
         choice.checkCounts();
         return member;
     }
