@@ -9,6 +9,9 @@ public enum WarningType {
     RESTORED_MEMBER("Cluster member restored from an old copy", Severity.HIGH),
     POOL_UNAVAILABLE("Storage pool unavailable", Severity.HIGH),
     SETTING_IGNORED("Configuration key has no effect", Severity.LOW),
+    APPARMOR_DISABLED("AppArmor support has been disabled", Severity.LOW),
+    SECCOMP_MISSING("Seccomp policy is missing", Severity.MODERATE),
+    INSTANCE_UNCONFINED("Instance is not confined by AppArmor", Severity.MODERATE),
     CERTIFICATE_NOT_UPDATED("Unable to update cluster certificate", Severity.LOW),
     INSTANCE_NOT_STARTED("Failed to autostart instance", Severity.HIGH),
     INSTANCES_STRANDED("Instances of an offline cluster member cannot be moved", Severity.HIGH);

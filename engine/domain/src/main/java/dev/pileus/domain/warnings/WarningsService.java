@@ -96,7 +96,7 @@ public final class WarningsService {
     ///
     /// @param member the location; null for warnings about the whole cluster
     /// @param messages the message for each entity URL that must have a warning
-    void reconcile(WarningType type, @Nullable Long member, Map<String, String> messages) {
+    public void reconcile(WarningType type, @Nullable Long member, Map<String, String> messages) {
         var now = clock.instant();
         Function<Reader, List<WarningsRepository.Stored>> outdated =
                 reader ->
@@ -115,7 +115,8 @@ public final class WarningsService {
         }
         var missing = new TreeMap<>(messages);
         database.read(reader -> WarningsRepository.unresolved(reader, type, member))
-                .forEach(warning -> missing.remove(warning.shown().entityUrl()));
+                .forEach(warning ->
+                        missing.remove(warning.shown().entityUrl(), warning.shown().lastMessage()));
         missing.forEach((url, message) -> raise(new WarningSubject(type, member, url), message));
     }
 
