@@ -2,6 +2,7 @@ package dev.pileus.runtime;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ import java.util.OptionalLong;
 /// Paths are relative to the root directory. Missing and unreadable files yield empty results,
 /// since kernels, containers and permissions differ.
 public final class HostFiles {
+    /// The identity mapping of all IDs, which marks the initial user namespace.
+    private static final String ALL_IDS = "0\\s+0\\s+4294967295";
+
     private final Path root;
 
     /// Creates a reader that resolves paths against the given directory instead of `/`.
@@ -82,6 +86,25 @@ public final class HostFiles {
         } catch (IOException | SecurityException missing) {
             return Optional.empty();
         }
+    }
+
+    /// Returns whether this process runs in a user namespace other than the initial one.
+    public boolean isInUserNamespace() {
+        return text("proc/self/uid_map").filter(map -> !map.matches(ALL_IDS)).isPresent();
+    }
+
+    /// Returns whether this process has the capability with a bit index in its effective set.
+    public boolean hasCapability(int index) {
+        return new BigInteger("0" + ownStatus("CapEff"), 16).testBit(index);
+    }
+
+    /// Returns a field of `/proc/self/status`; an empty string if it is missing.
+    public String ownStatus(String key) {
+        return lines("proc/self/status").stream()
+                .filter(line -> line.startsWith(key + ":"))
+                .map(line -> line.substring(key.length() + 1).strip())
+                .findFirst()
+                .orElse("");
     }
 
     private Path at(String path) {

@@ -36,12 +36,26 @@ public final class HostPipe implements AutoCloseable {
 
     private final String name;
     private final Process process;
+    private final Sandbox sandbox;
     private final Thread listener;
     private final Predicate<String> harmless;
     private volatile String words = "";
     private volatile boolean onlyHarmless;
 
-    private HostPipe(String name, Process process, Predicate<String> harmless) {
+    /// Confines one run of a program.
+    public interface Sandbox {
+        /// The sandbox that confines nothing.
+        Sandbox NONE = command -> command;
+
+        /// Sets the confinement up, and returns the command that runs the given one in it.
+        List<String> enter(List<String> command);
+
+        /// Takes the confinement down, once the program has exited.
+        default void release() {}
+    }
+
+    private HostPipe(String name, Process process, Predicate<String> harmless, Sandbox sandbox) {
+        this.sandbox = sandbox;
         this.harmless = harmless;
         this.name = name;
         this.process = process;
@@ -55,30 +69,30 @@ public final class HostPipe implements AutoCloseable {
     /// Starts a command with a file as standard input; read its standard output from [#output].
     ///
     /// @throws ApiException 500 if the command cannot be started
-    public static HostPipe from(Path input, List<String> command) {
-        return start(command, Redirect.from(input.toFile()), Redirect.PIPE);
+    public static HostPipe from(Path input, List<String> command, Sandbox sandbox) {
+        return start(command, Redirect.from(input.toFile()), Redirect.PIPE, _ -> false, sandbox);
     }
 
     /// Starts a command without input; read its standard output from [#output].
     ///
     /// @throws ApiException 500 if the command cannot be started
     public static HostPipe from(List<String> command) {
-        return from(NOTHING, command);
+        return from(NOTHING, command, Sandbox.NONE);
     }
 
     /// Starts a command and discards its standard output; write its standard input to [#input].
     ///
     /// @throws ApiException 500 if the command cannot be started
-    public static HostPipe into(List<String> command) {
-        return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()));
+    public static HostPipe into(List<String> command, Sandbox sandbox) {
+        return into(command, _ -> false, sandbox);
     }
 
     /// Starts a command that reads from [#input] and whose harmless warnings [#requireSuccess(int,
     /// int)] can tolerate. Discards its standard output.
     ///
     /// @param harmless tests a line of standard error
-    public static HostPipe into(List<String> command, Predicate<String> harmless) {
-        return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()), harmless);
+    public static HostPipe into(List<String> command, Predicate<String> harmless, Sandbox sandbox) {
+        return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()), harmless, sandbox);
     }
 
     /// Starts a filter; write to [#input] and read from [#output] on different threads.
@@ -109,20 +123,26 @@ public final class HostPipe implements AutoCloseable {
     /// standard error has at least one line and all its lines are harmless.
     ///
     /// @param harmless tests a line of standard error; error messages begin at the first other line
-    public static void runTolerating(List<String> command, int code, Predicate<String> harmless) {
+    public static void runTolerating(
+            List<String> command, int code, Predicate<String> harmless, Sandbox sandbox) {
         var nothing = NOTHING.toFile();
-        try (var pipe = start(command, Redirect.from(nothing), Redirect.to(nothing), harmless)) {
+        try (var pipe =
+                start(command, Redirect.from(nothing), Redirect.to(nothing), harmless, sandbox)) {
             pipe.requireSuccess(500, code);
         }
     }
 
     private static HostPipe start(List<String> command, Redirect input, Redirect output) {
-        return start(command, input, output, _ -> false);
+        return start(command, input, output, _ -> false, Sandbox.NONE);
     }
 
     private static HostPipe start(
-            List<String> command, Redirect input, Redirect output, Predicate<String> harmless) {
-        var builder = new ProcessBuilder(command);
+            List<String> command,
+            Redirect input,
+            Redirect output,
+            Predicate<String> harmless,
+            Sandbox sandbox) {
+        var builder = new ProcessBuilder(sandbox.enter(command));
         builder.environment().clear();
         builder.environment().put("PATH", HostProgram.SEARCHED);
         builder.environment().put("LANG", "C.UTF-8");
@@ -130,8 +150,9 @@ public final class HostPipe implements AutoCloseable {
         builder.redirectInput(input);
         builder.redirectOutput(output);
         try {
-            return new HostPipe(command.getFirst(), builder.start(), harmless);
+            return new HostPipe(command.getFirst(), builder.start(), harmless, sandbox);
         } catch (IOException e) {
+            sandbox.release();
             throw new ApiException(500, "Cannot run " + command.getFirst() + ": " + e.getMessage());
         }
     }
@@ -203,5 +224,9 @@ public final class HostPipe implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly();
+        if (!sandbox.equals(Sandbox.NONE)) {
+            process.onExit().join();
+            sandbox.release();
+        }
     }
 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /// Runs a host program to completion and captures its output. The command is an argument list,
-/// never a shell line. The process has no input and is never leaked. It inherits the daemon's
-/// environment, which distinguishes its descendants from unrelated processes.
+/// never a shell line. The process is never leaked. It inherits the daemon's environment, which
+/// distinguishes its descendants from unrelated processes.
 public final class HostProgram {
     static final String SEARCHED = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -24,11 +24,13 @@ public final class HostProgram {
     private final List<String> command;
     private final boolean searching;
     private final int kept;
+    private final String input;
 
-    private HostProgram(List<String> command, boolean searching, int kept) {
+    private HostProgram(List<String> command, boolean searching, int kept, String input) {
         this.command = List.copyOf(command);
         this.searching = searching;
         this.kept = kept;
+        this.input = input;
     }
 
     public static HostProgram of(String... command) {
@@ -36,19 +38,24 @@ public final class HostProgram {
     }
 
     public static HostProgram of(List<String> command) {
-        return new HostProgram(command, true, KEPT);
+        return new HostProgram(command, true, KEPT, "");
     }
 
     /// Returns a copy that runs without `PATH`, so that it finds no optional host programs.
     public HostProgram withoutPath() {
-        return new HostProgram(command, false, kept);
+        return new HostProgram(command, false, kept, input);
     }
 
     /// Returns a copy with another output limit, for output whose length untrusted users control.
     ///
     /// @param bytes the limit of each output stream
     public HostProgram keeping(int bytes) {
-        return new HostProgram(command, searching, bytes);
+        return new HostProgram(command, searching, bytes, input);
+    }
+
+    /// Returns a copy that reads a text from its standard input.
+    public HostProgram withInput(String text) {
+        return new HostProgram(command, searching, kept, text);
     }
 
     /// Looks up an executable in the standard system directories; empty if the host lacks it.
@@ -62,7 +69,11 @@ public final class HostProgram {
     public ProgramResult run(Duration timeout) throws InterruptedException {
         var name = command.getFirst();
         try {
-            return Subprocess.start(builder()).keeping(kept).leavingDaemons().await(timeout);
+            return Subprocess.start(builder())
+                    .input(input)
+                    .keeping(kept)
+                    .leavingDaemons()
+                    .await(timeout);
         } catch (TimeoutException e) {
             throw new ApiException(
                     500, "%s did not end within %d s".formatted(name, timeout.toSeconds()));
@@ -83,7 +94,9 @@ public final class HostProgram {
         }
         builder.environment().put("LANG", "C.UTF-8");
         builder.directory(new File("/"));
-        builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        if (input.isEmpty()) {
+            builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        }
         return builder;
     }
 }

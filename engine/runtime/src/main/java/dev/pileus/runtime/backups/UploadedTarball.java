@@ -9,6 +9,7 @@ import dev.pileus.domain.backups.Archives.ArchiveContents;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
 import dev.pileus.domain.backups.DiskIdMap;
 import dev.pileus.runtime.HostPipe;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import dev.pileus.runtime.backups.BackupCheck.Span;
 import dev.pileus.runtime.images.Compression;
 import dev.pileus.runtime.images.Unpacking;
@@ -181,7 +182,11 @@ final class UploadedTarball implements UploadedArchive {
     private void rewind() {
         stopReading();
         var unpacker = compression().unpacker();
-        reader = HostPipe.from(file, unpacker.isEmpty() ? List.of("cat") : unpacker);
+        reader =
+                HostPipe.from(
+                        file,
+                        unpacker.isEmpty() ? List.of("cat") : unpacker,
+                        ArchiveSandbox.reading(file));
         position = 0;
     }
 

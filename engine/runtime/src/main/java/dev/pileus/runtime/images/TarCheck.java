@@ -3,6 +3,7 @@ package dev.pileus.runtime.images;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.SeparateJvm;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -190,7 +191,8 @@ public final class TarCheck {
                 read(stream);
             }
         } else {
-            try (var tool = HostPipe.from(file, compression.unpacker())) {
+            try (var tool =
+                    HostPipe.from(file, compression.unpacker(), ArchiveSandbox.reading(file))) {
                 read(tool.output());
                 try {
                     tool.requireSuccess(400);
@@ -204,7 +206,11 @@ public final class TarCheck {
     /// Checks the size, count and depth limits of a squashfs image from its `unsquashfs` listing.
     /// That tool itself rejects entries that would escape the directory.
     private void readList(Path file) throws IOException {
-        try (var tool = HostPipe.from(List.of("unsquashfs", "-lln", file.toString()))) {
+        try (var tool =
+                HostPipe.from(
+                        file,
+                        List.of("unsquashfs", "-lln", file.toString()),
+                        ArchiveSandbox.reading(file))) {
             var lines =
                     new BufferedReader(
                             new InputStreamReader(tool.output(), StandardCharsets.UTF_8));

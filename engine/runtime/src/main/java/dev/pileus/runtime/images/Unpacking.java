@@ -2,6 +2,7 @@ package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostPipe;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -61,7 +62,8 @@ public final class Unpacking {
                             "-force",
                             "-dest",
                             inside.toString(),
-                            rootfs.toString()));
+                            rootfs.toString()),
+                    ArchiveSandbox.filling(folder, rootfs));
         } else {
             try {
                 Files.createDirectory(inside);
@@ -81,7 +83,9 @@ public final class Unpacking {
             throws IOException, InterruptedException {
         var command = command("-", folder);
         command.add("--transform=" + transform);
-        try (var tar = HostPipe.into(command, HARMLESS.asMatchPredicate())) {
+        try (var tar =
+                HostPipe.into(
+                        command, HARMLESS.asMatchPredicate(), ArchiveSandbox.filling(folder))) {
             try (var input = tar.input()) {
                 tarball.writeTo(input);
             } catch (IOException e) {
@@ -104,7 +108,7 @@ public final class Unpacking {
         compression.requireProgram();
         var command = command(file.toString(), folder);
         compression.tarOption().ifPresent(command::add);
-        run(command);
+        run(command, ArchiveSandbox.filling(folder, file));
     }
 
     private static List<String> command(String file, Path folder) {
@@ -123,8 +127,8 @@ public final class Unpacking {
                         "--delay-directory-restore"));
     }
 
-    private static void run(List<String> command) {
-        HostPipe.runTolerating(command, INCOMPLETE, HARMLESS.asMatchPredicate());
+    private static void run(List<String> command, HostPipe.Sandbox sandbox) {
+        HostPipe.runTolerating(command, INCOMPLETE, HARMLESS.asMatchPredicate(), sandbox);
     }
 
     private static void requireRootfs(Path folder) {

@@ -20,6 +20,7 @@ final class ContainerResources {
 
     private final ControlGroups groups;
     private final GuestSockets sockets;
+    private final LxcAppArmor appArmor;
     private final CpuBalancer balancer = new CpuBalancer();
 
     /// The CPUs last written to each container's cpuset, by container handle. Containers without
@@ -29,9 +30,19 @@ final class ContainerResources {
     /// The containers whose cgroups liblxc is still setting up.
     private final Set<String> starting = new HashSet<>();
 
-    ContainerResources(ControlGroups groups, GuestSockets sockets) {
+    ContainerResources(ControlGroups groups, GuestSockets sockets, LxcAppArmor appArmor) {
         this.groups = groups;
         this.sockets = sockets;
+        this.appArmor = appArmor;
+    }
+
+    /// Takes over from an earlier daemon: serves the guest sockets of the running containers, and
+    /// unloads the AppArmor profiles of the others.
+    synchronized void resume() {
+        var active = new HashSet<>(groups.populated());
+        active.forEach(sockets::resume);
+        active.addAll(starting);
+        appArmor.retain(active);
     }
 
     /// Opens the guest socket and assigns the CPUs of a container that is about to start.
@@ -69,6 +80,9 @@ final class ContainerResources {
     }
 
     private void drop(String handle) {
+        if (!groups.isPopulated(handle)) {
+            appArmor.release(handle);
+        }
         sockets.close(handle);
         balancer.remove(handle);
         applied.remove(handle);

@@ -4,7 +4,6 @@ import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -29,10 +28,10 @@ final class HostRequirements {
 
     /// Returns the reason why no container can start on this host; empty if there is none.
     Optional<String> missing() {
-        if (!status("Uid").startsWith("0")) {
+        if (!host.ownStatus("Uid").startsWith("0")) {
             return Optional.of("the daemon does not run as root (start it with sudo)");
         }
-        if (!new BigInteger("0" + status("CapEff"), 16).testBit(MAY_MOUNT)) {
+        if (!host.hasCapability(MAY_MOUNT)) {
             return Optional.of(
                     "the daemon runs in a container that may not mount anything (docker run --privileged, or incus config set NAME security.nesting=true)");
         }
@@ -48,14 +47,6 @@ final class HostRequirements {
                 .filter(tool -> HostProgram.find(tool).isEmpty())
                 .findFirst()
                 .map(tool -> "the program %s is missing (apt-get install lxc)".formatted(tool));
-    }
-
-    private String status(String key) {
-        return host.lines("proc/self/status").stream()
-                .filter(line -> line.startsWith(key + ":"))
-                .map(line -> line.substring(key.length() + 1).strip())
-                .findFirst()
-                .orElse("");
     }
 
     /// Returns a hint to append to liblxc's error message, if its cause is known.

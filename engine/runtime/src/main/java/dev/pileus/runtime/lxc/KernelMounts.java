@@ -23,9 +23,6 @@ final class KernelMounts {
 
     private static final String LXCFS = "var/lib/lxcfs/";
 
-    /// The identity mapping of all IDs, which marks the initial user namespace.
-    private static final String ALL_IDS = "0\\s+0\\s+4294967295";
-
     private final HostFiles host;
 
     KernelMounts(HostFiles host) {
@@ -36,9 +33,8 @@ final class KernelMounts {
     /// `/proc/sys` and `/sys` read-only, or an ordinary boot would apply the guest's sysctls and
     /// udev rules to the host.
     String automatic(ContainerSpec launch) {
-        var inUserNamespace =
-                host.text("proc/self/uid_map").filter(map -> !map.matches(ALL_IDS)).isPresent();
-        return launch.privileged() && !inUserNamespace
+
+        return launch.privileged() && !host.isInUserNamespace()
                 ? "proc:mixed sys:mixed cgroup:rw:force"
                 : "proc:rw sys:rw cgroup:rw:force";
     }

@@ -15,8 +15,7 @@ import org.slf4j.LoggerFactory;
 /// [LxcDevices] mounts them.
 final class LxcConfig {
     private static final Logger LOG = LoggerFactory.getLogger(LxcConfig.class);
-    private static final Path APPARMOR = Path.of("/sys/module/apparmor");
-    private static final Path SECCOMP = Path.of("/usr/share/lxc/config/common.seccomp");
+    static final Path SECCOMP = Path.of("/usr/share/lxc/config/common.seccomp");
 
     private static final Set<String> OF_32_BITS =
             Set.of("i686", "armv6l", "armv7l", "armv8l", "ppc", "mips", "riscv32");
@@ -38,7 +37,8 @@ final class LxcConfig {
                     "c 10:200 rwm",
                     "c 10:229 rwm");
 
-    private static final String DANGEROUS = "sys_time sys_module sys_rawio mac_admin mac_override";
+    /// [LxcAppArmor] also drops `mac_admin`, unless it reaches only the container's own profiles.
+    private static final String DANGEROUS = "sys_time sys_module sys_rawio mac_override";
 
     private final List<String> lines = new ArrayList<>();
 
@@ -86,11 +86,6 @@ final class LxcConfig {
         set("lxc.autodev", "1");
         set("lxc.tty.max", "0");
         set("lxc.pty.max", "1024");
-        if (Files.exists(APPARMOR)) {
-            // Sets `lxc.apparmor.profile` only if the kernel has AppArmor, since a liblxc built
-            // without AppArmor rejects that key.
-            set("lxc.apparmor.profile", "unconfined");
-        }
         if (Files.isReadable(SECCOMP)) {
             set("lxc.seccomp.profile", SECCOMP.toString());
             set("lxc.seccomp.allow_nesting", launch.nesting() ? "1" : "0");

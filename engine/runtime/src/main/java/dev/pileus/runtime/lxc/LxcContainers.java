@@ -12,6 +12,7 @@ import dev.pileus.domain.instances.PowerState;
 import dev.pileus.domain.metrics.InstanceMetrics;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;
+import dev.pileus.runtime.apparmor.AppArmor;
 import dev.pileus.runtime.guest.GuestSockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +48,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final ControlGroups groups;
     private final LxcMonitors monitors;
     private final GuestSockets sockets;
+    private final LxcAppArmor appArmor;
     private final ContainerResources resources;
     private final Statistics statistics;
     private final LxcDevices devices = new LxcDevices(this);
@@ -64,7 +66,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
         groups = new ControlGroups(folders.groupName());
         monitors = new LxcMonitors(folders);
         sockets = new GuestSockets(folders.guestApi(), guestApi);
-        resources = new ContainerResources(groups, sockets);
+        appArmor = new LxcAppArmor(AppArmor.ofThisHost(), folders.groupName());
+        resources = new ContainerResources(groups, sockets, appArmor);
         statistics = new Statistics(groups);
     }
 
@@ -73,9 +76,9 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return new LxcMetrics(groups, statistics, this);
     }
 
-    /// Serves the guest sockets of the containers that an earlier daemon started.
+    /// Takes over the containers that an earlier daemon started.
     public void resumeGuestSockets() {
-        groups.populated().forEach(sockets::resume);
+        resources.resume();
     }
 
     @Override
@@ -133,6 +136,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                             limiting().config(launch.limits(), cpus),
                             new KernelMounts(HostFiles.ofThisHost()),
                             folders);
+            text = appArmor.confine(launch, text);
             folders.rotateLogs(handle);
             if (!groups.isPopulated(handle)) {
                 groups.discard(handle);

@@ -36,10 +36,23 @@ public final class HostCommand {
     /// @param without a hint on how to do without the program, shown if it is missing
     /// @throws ApiException 500 if it is missing or fails
     public String run(String program, String debian, String without, String... arguments) {
+        return run(List.of(), program, debian, without, arguments);
+    }
+
+    /// Runs a program through a launcher, such as `aa-exec`, and returns its standard output.
+    ///
+    /// @param launcher the words before the program; none to run it directly
+    public String run(
+            List<String> launcher,
+            String program,
+            String debian,
+            String without,
+            String... arguments) {
         var found =
                 HostProgram.find(program)
                         .orElseThrow(() -> problem(missing(program, debian) + without));
-        var words = new ArrayList<>(List.of(found.toString()));
+        var words = new ArrayList<>(launcher);
+        words.add(found.toString());
         words.addAll(List.of(arguments));
         // Runs the command uninterruptibly, or a daemon that stops would leave a half-made bridge
         // behind.

@@ -3,6 +3,7 @@ package dev.pileus.runtime.storage;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.runtime.HostPipe;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -215,7 +216,8 @@ public final class TarStreams {
                             "--extract",
                             "--same-owner",
                             "--preserve-permissions",
-                            "--delay-directory-restore"));
+                            "--delay-directory-restore"),
+                    ArchiveSandbox.filling(folder));
         }
 
         private static List<String> command(Path folder, String... arguments) {

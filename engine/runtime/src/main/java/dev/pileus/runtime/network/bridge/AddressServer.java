@@ -5,6 +5,8 @@ import dev.pileus.domain.networks.NetworkDriver.Lease;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
+import dev.pileus.runtime.apparmor.AppArmor;
+import dev.pileus.runtime.apparmor.DnsmasqProfile;
 import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.posix.HostProcess;
 import java.io.IOException;
@@ -39,6 +41,7 @@ final class AddressServer {
     private final String network;
     private final DhcpHosts hosts;
     private final LeaseFile leaseFile;
+    private final DnsmasqProfile profile;
 
     /// Creates the manager of one network's dnsmasq, without starting it.
     ///
@@ -49,6 +52,7 @@ final class AddressServer {
         this.network = network;
         this.hosts = new DhcpHosts(folder);
         this.leaseFile = new LeaseFile(folder.resolve(DnsmasqConfig.LEASES));
+        this.profile = new DnsmasqProfile(AppArmor.ofThisHost(), folder);
     }
 
     /// Validates a configuration with `dnsmasq --test`, before the running server is stopped.
@@ -84,29 +88,32 @@ final class AddressServer {
     /// Starts dnsmasq if the bridge needs it, and restarts one that runs with other settings, such
     /// as those of an earlier version.
     void serve(Bridge bridge) {
-        if (!bridge.serves() || (process().isPresent() && isConfigured(bridge))) {
+        if (!bridge.serves() || process().filter(server -> isCurrent(server, bridge)).isPresent()) {
             return;
         }
         stop();
         write(bridge, configFile());
         try {
             hosts.merge();
+            start();
         } catch (IOException e) {
             throw host.problem("cannot write to the state directory: " + e.getMessage());
         }
-        start();
     }
 
-    private boolean isConfigured(Bridge bridge) {
+    private boolean isCurrent(ProcessHandle server, Bridge bridge) {
         try {
-            return Files.readAllLines(configFile()).equals(DnsmasqConfig.lines(bridge, folder));
+            var config = Files.readAllLines(configFile());
+            return config.equals(DnsmasqConfig.lines(bridge, folder))
+                    && !profile.isMissingFrom(server.pid(), config);
         } catch (IOException e) {
             return false;
         }
     }
 
-    private void start() {
-        host.run("dnsmasq", "dnsmasq-base", WITHOUT, "--conf-file=" + configFile());
+    private void start() throws IOException {
+        var launcher = profile.load(Files.readAllLines(configFile()));
+        host.run(launcher, "dnsmasq", "dnsmasq-base", WITHOUT, "--conf-file=" + configFile());
     }
 
     private Path configFile() {
@@ -233,11 +240,13 @@ final class AddressServer {
                     try {
                         process.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                     } catch (InterruptedException e) {
+                        process.destroyForcibly();
                         Thread.currentThread().interrupt();
                     } catch (ExecutionException | TimeoutException e) {
                         process.destroyForcibly();
                     }
                 });
+        profile.unload();
     }
 
     /// Returns the running dnsmasq. PIDs are reused, so the process counts only if its arguments
