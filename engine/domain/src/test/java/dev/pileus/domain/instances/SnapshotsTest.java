@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,6 +48,20 @@ class SnapshotsTest {
         assertThat(server.snapshots.list(scheduled))
                 .extracting(InstanceSnapshot::name)
                 .containsExactly("boot0", "boot1");
+    }
+
+    @Test
+    void takesNoSnapshotForAStartThatLacksADisk() throws IOException {
+        var source = Files.createDirectory(folder.resolve("data"));
+        var devices = new HashMap<>(instance.own().devices());
+        devices.put("data", Map.of("type", "disk", "source", source.toString(), "path", "/mnt"));
+        var scheduled =
+                server.create(
+                        TestServer.wanted("c2", Map.of("snapshots.schedule", "@startup"), devices));
+        Files.delete(source);
+
+        assertThat(server.change(scheduled, "start", false)).contains("data");
+        assertThat(server.snapshots.list(scheduled)).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.ImageTemplates;
 import dev.pileus.domain.instances.InstanceStatements;
+import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.InstancesRepository;
@@ -144,9 +145,13 @@ public final class InstanceRunner {
             return named;
         });
         quotas.applyBeforeStart(named);
+        // Mounts all volumes before the hooks run, so that a start that is repeated during an
+        // outage of storage takes no snapshot each time.
+        var volume = volumes.mount(named);
+        var spec = launches.of(named);
         beforeStart.forEach(hook -> hook.accept(named));
-        write(named);
-        containers.start(launches.of(named));
+        renderTemplates(volume, named);
+        containers.start(spec);
         try {
             plugs.started(named);
         } catch (RuntimeException e) {
@@ -187,10 +192,8 @@ public final class InstanceRunner {
         Restrictions.of(project).check(instance.expandedConfig(), instance.expandedDevices());
     }
 
-    /// Mounts the volume, and renders the image templates for the pending trigger, if any, and for
-    /// the start trigger.
-    private void write(StoredInstance instance) {
-        var volume = volumes.mount(instance);
+    /// Renders the image templates for the pending trigger, if any, and for the start trigger.
+    private void renderTemplates(InstanceVolume volume, StoredInstance instance) {
         var due = instance.ownSetting(ImageTemplates.DUE);
         if (!due.isEmpty()) {
             templates.apply(volume, instance, due);
