@@ -6,6 +6,7 @@ import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.Interrupts.Work;
 import dev.pileus.domain.instances.creation.ImageVolumes;
+import dev.pileus.domain.instances.lifecycle.Autostart;
 import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
 import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
@@ -13,6 +14,7 @@ import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,6 +44,8 @@ final class InstanceTasks implements AutoCloseable {
 
     /// The retry delay of startup steps while the database is unavailable.
     private static final Duration AGAIN = Duration.ofSeconds(1);
+
+    private static final Duration FIRST_AUTOSTART_PAUSE = Duration.ofSeconds(5);
 
     private final InstanceSupervisor keeper;
     private final NetworkHost networks;
@@ -144,9 +148,18 @@ final class InstanceTasks implements AutoCloseable {
     }
 
     private void startInstances() throws InterruptedException {
-        for (var instances : keeper.begin()) {
-            starts.execute(() -> attempt(() -> keeper.start(instances)));
-        }
+        keeper.begin().forEach(project -> autostart(project, FIRST_AUTOSTART_PAUSE));
+    }
+
+    /// Repeats an autostart until it is complete, with pauses that double up to a minute.
+    private void autostart(Autostart project, Duration pause) {
+        var next = Collections.min(List.of(pause.multipliedBy(2), TIDY));
+        starts.execute(() ->
+                attempt(() -> {
+                    if (!project.attempt()) {
+                        later(clock, pause, List.of(() -> autostart(project, next)));
+                    }
+                }));
     }
 
     private void repeat(MoveWiring moves, VolumeRecovery volumes) {

@@ -44,8 +44,8 @@ class InstanceSupervisorTest {
     }
 
     private void begin() throws InterruptedException {
-        for (var instances : server.keeper.begin()) {
-            server.keeper.start(instances);
+        for (var project : server.keeper.begin()) {
+            assertThat(project.attempt()).isTrue();
         }
     }
 

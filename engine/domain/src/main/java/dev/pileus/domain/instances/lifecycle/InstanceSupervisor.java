@@ -17,7 +17,6 @@ import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.members.MembersReader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +80,8 @@ public final class InstanceSupervisor {
 
     /// Cleans up the previous daemon's unfinished work and adopts the running instances.
     ///
-    /// @return the instances to autostart, grouped by project, highest priority first
-    public Collection<List<StoredInstance>> begin() throws InterruptedException {
+    /// @return the autostart of each project, with the highest priority first
+    public List<Autostart> begin() throws InterruptedException {
         recover();
         var own = database.read(reader -> Instances.on(reader, here.id()));
         var up = containers.powers().keySet();
@@ -99,7 +98,10 @@ public final class InstanceSupervisor {
                                         instance.number("boot.autostart.priority"))
                                 .reversed())
                 .collect(Collectors.groupingBy(StoredInstance::project))
-                .values();
+                .values()
+                .stream()
+                .map(instances -> new Autostart(instances, this::autostart))
+                .toList();
     }
 
     /// Runs the startup recovery of interrupted instance operations. Only database errors abort the
@@ -114,18 +116,18 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Starts one project's instances in order, waiting `boot.autostart.delay` seconds after each.
-    /// Projects are started separately, so that their delays do not affect each other.
-    public void start(List<StoredInstance> instances) throws InterruptedException {
-        for (var instance : instances) {
-            starting.acquire();
-            try {
-                start(instance);
-            } finally {
-                starting.release();
-            }
-            Thread.sleep(Duration.ofSeconds(number(instance, "boot.autostart.delay", 0)));
+    /// Starts an instance if it still needs its autostart, and waits `boot.autostart.delay`
+    /// seconds.
+    private void autostart(StoredInstance instance) throws InterruptedException {
+        starting.acquire();
+        try {
+            work.<RuntimeException>alone(
+                    instance.id(),
+                    held -> wanted(instance).ifPresent(now -> power.start(held, now)));
+        } finally {
+            starting.release();
         }
+        Thread.sleep(Duration.ofSeconds(number(instance, "boot.autostart.delay", 0)));
     }
 
     /// Applies limits and devices to the running instances after a profile may have changed. Does
@@ -175,14 +177,12 @@ public final class InstanceSupervisor {
                 : instance.flag("boot.autostart");
     }
 
-    private void start(StoredInstance instance) throws InterruptedException {
-        work.alone(instance.id(), held -> start(held, instance, () -> wanted(instance)));
-    }
-
     /// Reloads an instance that still needs its autostart. While others were starting, it may have
-    /// moved or its member may have entered maintenance.
+    /// moved or been started and stopped by a client, or its member may have entered maintenance.
     private Optional<StoredInstance> wanted(StoredInstance instance) {
-        return startable(instance.id()).filter(InstanceSupervisor::shallStart);
+        return startable(instance.id())
+                .filter(now -> now.lastUsedAt().equals(instance.lastUsedAt()))
+                .filter(InstanceSupervisor::shallStart);
     }
 
     /// Returns the instance if it is stopped on this member and the member accepts instances.

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The environment and timeouts with which this host runs Ceph's programs.
@@ -27,6 +28,11 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
 
     /// The timeout for commands whose duration grows with the size of a volume.
     public static final Duration LONG_WORK = Duration.ofHours(12);
+
+    /// Matches what `mount.ceph` and `ceph-fuse` report while monitors or metadata servers are
+    /// down.
+    private static final Pattern MOUNT_OUTAGE =
+            Pattern.compile("(?i)no mds .*is up|mount (error|failed).*timed out");
 
     public CephHost {
         environment = Map.copyOf(environment);
@@ -79,7 +85,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
         // Strips the timestamped log lines that Ceph's programs mix into their error output.
         var plain = ended.errors().replaceAll("(?m)^\\d{4}-\\d\\d-\\d\\dT.*\\n?", "").strip();
         throw new ApiException(
-                500,
+                MOUNT_OUTAGE.matcher(plain).find() ? 503 : 500,
                 "%s failed: %s"
                         .formatted(
                                 tool.program(), plain.isEmpty() ? ended.errors().strip() : plain));
