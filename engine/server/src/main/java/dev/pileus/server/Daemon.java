@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.database.sqlite.SqliteFile.SqliteLibrary;
@@ -83,7 +84,11 @@ public final class Daemon implements AutoCloseable {
 
     /// Requests a shutdown, which releases [#awaitShutdown].
     void shutDown() {
-        shutdown.request(false);
+        try {
+            shutdown.request(false);
+        } catch (ApiException tooLate) {
+            LOG.warn("{}", tooLate.text());
+        }
     }
 
     /// Performs the steps of a requested shutdown that precede closing the daemon: evacuates this

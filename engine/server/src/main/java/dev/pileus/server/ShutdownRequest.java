@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.server.http.routes.InternalRoutes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -9,13 +10,26 @@ final class ShutdownRequest implements InternalRoutes.Shutdown {
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private volatile boolean forced;
+    private boolean sealed;
 
     @Override
-    public void request(boolean force) {
+    public synchronized void request(boolean force) {
+        if (sealed && !isRequested()) {
+            throw new ApiException(
+                    503,
+                    "The daemon is already stopping, and leaves its instances running: start it again, and repeat the shutdown");
+        }
         if (force) {
             forced = true;
         }
         requested.countDown();
+    }
+
+    /// Returns whether a shutdown was requested. If not, refuses all later requests, which could no
+    /// longer stop the instances.
+    synchronized boolean seal() {
+        sealed = true;
+        return isRequested();
     }
 
     void awaitRequest() throws InterruptedException {

@@ -41,7 +41,7 @@ final class StopSequence {
         }
         // Checks again for a shutdown request, which may have arrived during the wait for
         // operations.
-        if (shutdown.isRequested()) {
+        if (shutdown.seal()) {
             endInstances.run();
         }
     }

@@ -1,7 +1,9 @@
 package dev.pileus.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Schema;
 import dev.pileus.domain.ThisMember;
@@ -30,6 +32,27 @@ class StopSequenceTest {
     void leavesTheInstancesRunningWithoutAShutdownRequest() {
         sequence.run();
         assertThat(ends).hasValue(0);
+    }
+
+    @Test
+    void refusesARequestThatComesTooLateToStopTheInstances() {
+        sequence.run();
+
+        assertThatThrownBy(() -> shutdown.request(true))
+                .isInstanceOfSatisfying(
+                        ApiException.class, e -> assertThat(e.status()).isEqualTo(503))
+                .hasMessageContaining("leaves its instances running");
+        assertThat(shutdown.isRequested()).isFalse();
+    }
+
+    @Test
+    void acceptsAnotherRequestOnceTheInstancesAreStopped() {
+        shutdown.request(false);
+        sequence.run();
+
+        shutdown.request(true);
+
+        assertThat(shutdown.isForced()).isTrue();
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class InternalRoutes implements Routes {
         /// Begins the shutdown and returns at once.
         ///
         /// @param force whether to skip the evacuation and the wait for running operations
+        /// @throws dev.pileus.api.ApiException 503 if it is too late to stop the instances
         void request(boolean force);
 
         /// Blocks until the daemon has released its state directory.
