@@ -1,16 +1,20 @@
 package dev.pileus.server;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.client.ThisProgram;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.members.Architecture;
+import dev.pileus.runtime.HostProgram;
 import dev.pileus.server.http.ServerFacts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 
-/// Reads the host's name, kernel, architectures and OS release.
+/// Reads the host's name, kernel, architectures, OS release, LXC version and firewall.
 final class HostFacts {
     private static final Path OS_RELEASE = Path.of("/etc/os-release");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -27,7 +31,20 @@ final class HostFacts {
                 architectures(System.getProperty("os.arch", "")),
                 release.getProperty("NAME", "").replace("\"", ""),
                 release.getProperty("VERSION_ID", "").replace("\"", ""),
+                lxcVersion(),
+                HostProgram.find("nft").isPresent() ? "nftables" : "",
                 ProcessHandle.current().pid());
+    }
+
+    private static String lxcVersion() {
+        var program = HostProgram.of("lxc-start", "--version");
+        try {
+            return Interrupts.call("lxc-start", () -> program.run(Duration.ofSeconds(10)))
+                    .output()
+                    .strip();
+        } catch (ApiException missing) {
+            return "";
+        }
     }
 
     private static List<String> architectures(String java) {

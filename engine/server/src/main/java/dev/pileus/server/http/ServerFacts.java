@@ -7,6 +7,8 @@ import java.util.List;
 /// @param version the engine's version
 /// @param hostName also the name of a standalone server
 /// @param architectures the supported architectures, the kernel's native one first
+/// @param lxcVersion empty if LXC is missing
+/// @param firewall `nftables`; empty if its program is missing
 public record ServerFacts(
         String version,
         String hostName,
@@ -15,6 +17,8 @@ public record ServerFacts(
         List<String> architectures,
         String osName,
         String osVersion,
+        String lxcVersion,
+        String firewall,
         long pid) {
     public ServerFacts {
         architectures = List.copyOf(architectures);
