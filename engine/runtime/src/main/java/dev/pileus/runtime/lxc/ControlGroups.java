@@ -150,6 +150,12 @@ final class ControlGroups {
                 .orElse("");
     }
 
+    /// Returns the number of CPUs that a container runs on.
+    int cpuCount(String handle) {
+        var cpus = text("cpuset", handle, "cpuset.effective_cpus", "cpuset.cpus.effective");
+        return CpuBalancer.parse(cpus.isEmpty() ? availableCpus() : cpus).size();
+    }
+
     /// Returns the list of the CPUs that containers can run on, such as `0-3,8`.
     String availableCpus() {
         var file = isV1("cpuset") ? "cpuset.effective_cpus" : "cpuset.cpus.effective";

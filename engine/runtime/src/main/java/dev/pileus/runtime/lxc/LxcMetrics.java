@@ -85,11 +85,7 @@ final class LxcMetrics implements InstanceMetrics {
                 new ArrayList<>(
                         KernelCounters.cpu(
                                 groups.text("cpuacct", handle, "cpuacct.stat", "cpu.stat")));
-        var cpus = groups.text("cpuset", handle, "cpuset.effective_cpus", "cpuset.cpus.effective");
-        samples.add(
-                Sample.of(
-                        Metric.CPUS,
-                        CpuBalancer.parse(cpus.isEmpty() ? groups.availableCpus() : cpus).size()));
+        samples.add(Sample.of(Metric.CPUS, groups.cpuCount(handle)));
         return samples;
     }
 

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /// Reads the resource usage of containers from cgroups and `/proc`.
 final class Statistics {
     private static final Pattern SPACES = Pattern.compile("\\s+");
+    private static final Pattern BANDWIDTH = Pattern.compile("(\\d+) (\\d+)");
     private static final long BILLION = 1_000_000_000L;
 
     /// Clock ticks per second (`USER_HZ`), the same on all architectures.
@@ -33,11 +34,31 @@ final class Statistics {
                 memory(handle),
                 new InstanceState.Cpu(
                         groups.processorTime(handle),
-                        Runtime.getRuntime().availableProcessors() * BILLION),
+                        allocatedTime(bandwidth(handle), groups.cpuCount(handle))),
                 ProcessInterfaces.of(pid),
                 pid,
                 processes(handle),
                 startedAt(pid));
+    }
+
+    /// Returns the CPU time that a container may use, in nanoseconds per second.
+    ///
+    /// @param bandwidth the quota and the period; without a limit, the quota is `max` or `-1`
+    static long allocatedTime(String bandwidth, int cpus) {
+        var limit = BANDWIDTH.matcher(bandwidth);
+        return limit.matches()
+                ? Math.round(
+                        Double.parseDouble(limit.group(1))
+                                * BILLION
+                                / Double.parseDouble(limit.group(2)))
+                : cpus * BILLION;
+    }
+
+    private String bandwidth(String handle) {
+        var text = groups.text("cpu", handle, "cpu.cfs_quota_us", "cpu.max");
+        return ControlGroups.isV1("cpu")
+                ? text + " " + groups.text("cpu", handle, "cpu.cfs_period_us", "")
+                : text;
     }
 
     InstanceState.Memory memory(String handle) {

@@ -3,6 +3,7 @@ package dev.pileus.server.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.StockClients;
 import java.io.IOException;
@@ -107,6 +108,24 @@ class GuestEnvironmentIT {
 
         server.incus("config", "set", "c1", "security.devlxd=false", "limits.memory=256MiB");
         assertThat(ask("c1", "/1.0/config/user.note")).startsWith("HTTP/1.1 403");
+
+        assertThat(allocatedTime("c2")).isEqualTo(1_000_000_000);
+        server.incus("config", "set", "c2", "limits.cpu.allowance=50ms/100ms");
+        assertThat(allocatedTime("c2")).isEqualTo(500_000_000);
+    }
+
+    @Test
+    void theServerNamesItsDriverAndFirewall() {
+        assertThat(server.incus("info"))
+                .contains(
+                        "driver: lxc",
+                        "firewall: nftables",
+                        "driver_version: " + Command.of("lxc-start", "--version").output());
+    }
+
+    private static long allocatedTime(String instance) {
+        var state = server.incus("query", "/1.0/instances/" + instance + "/state");
+        return Json.mapper().readTree(state).at("/cpu/allocated_time").asLong();
     }
 
     private static String shell(String instance, String line) {
