@@ -333,6 +333,7 @@ final class InstanceWiring implements AutoCloseable {
     /// Removes this member's empty cgroups; the containers keep running.
     @Override
     public void close() {
+        networks.close();
         devices.shutDown();
         containers.close();
     }

@@ -104,6 +104,9 @@ public interface NetworkDriver {
         return Optional.empty();
     }
 
+    /// Ends the driver's background work when the daemon stops. The networks stay up.
+    default void close() {}
+
     /// A DHCP lease.
     ///
     /// @param hostName the name that the client announced; may be empty

@@ -168,6 +168,11 @@ public final class NetworkHost implements NicNetworks {
         }
     }
 
+    /// Ends the drivers' background work when the daemon stops. The networks stay up.
+    public void close() {
+        setup.drivers().forEach(NetworkDriver::close);
+    }
+
     /// Asks a member for its DHCP leases on a network.
     record AskLeases(String project, String network) implements Message<ToldLeases> {
         @Override

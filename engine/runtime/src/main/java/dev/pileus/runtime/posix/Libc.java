@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// pointers, a [MemorySegment], as the function declares them. A call pins a virtual thread's
 /// carrier, so blocking calls belong on a platform thread.
 enum Libc {
+    BIND("bind", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT),
     CHMOD("chmod", JAVA_INT, ADDRESS, JAVA_INT),
     CLOSE("close", JAVA_INT, JAVA_INT),
+    CONNECT("connect", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT),
     FALLOCATE("fallocate", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG),
     FCHOWNAT("fchownat", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, JAVA_INT),
     FSTATFS("fstatfs", JAVA_INT, JAVA_INT, ADDRESS),
@@ -61,6 +63,7 @@ enum Libc {
     SETXATTR("setxattr", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT),
     SIGEMPTYSET("sigemptyset", JAVA_INT, ADDRESS),
     SIGFILLSET("sigfillset", JAVA_INT, ADDRESS),
+    SOCKET("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
     SPAWN("posix_spawn", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS),
     SPAWN_ACTIONS("posix_spawn_file_actions_init", JAVA_INT, ADDRESS),
     SPAWN_ACTIONS_END("posix_spawn_file_actions_destroy", JAVA_INT, ADDRESS),

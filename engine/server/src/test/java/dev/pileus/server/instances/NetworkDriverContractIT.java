@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,7 @@ class NetworkDriverContractIT {
 
     private final String type;
     private final LocalNetwork network;
+    private final List<NetworkDriver> opened = new ArrayList<>();
 
     @TempDir Path folder;
     private NetworkDriver driver;
@@ -97,7 +99,14 @@ class NetworkDriverContractIT {
     }
 
     private NetworkDriver driver(Path stateDir) {
-        return drivers(stateDir).get(types().indexOf(type));
+        var created = drivers(stateDir).get(types().indexOf(type));
+        opened.add(created);
+        return created;
+    }
+
+    private NetworkDriver restart() {
+        driver.close();
+        return driver(folder);
     }
 
     @BeforeEach
@@ -111,6 +120,7 @@ class NetworkDriverContractIT {
 
     @AfterEach
     void removeCard() {
+        opened.forEach(NetworkDriver::close);
         try {
             driver.tearDown(NAME);
         } finally {
@@ -156,7 +166,7 @@ class NetworkDriverContractIT {
         var parent = Path.of("/sys/class/net", driver.link(network).parent());
         var index = new HostFiles(parent).number("ifindex");
         driver.bringUp(network);
-        driver(folder).bringUp(with("user.note", "x"));
+        restart().bringUp(with("user.note", "x"));
         driver.checkHost(network);
 
         assertThat(index).isPresent().isEqualTo(new HostFiles(parent).number("ifindex"));
@@ -185,7 +195,7 @@ class NetworkDriverContractIT {
             assertThat(Command.of("nft", "list", "ruleset").output())
                     .contains("10.211.32.1", "fd42:211:32::1");
         }
-        var restarted = driver(folder);
+        var restarted = restart();
         assertThat(restarted.active()).isEqualTo(driver.active());
         restarted.tearDown(NAME);
         restarted.tearDown(NAME);

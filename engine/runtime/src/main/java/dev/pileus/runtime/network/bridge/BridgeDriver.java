@@ -31,7 +31,7 @@ public final class BridgeDriver implements NetworkDriver {
     private final LinuxInterfaces interfaces;
     private final Path stateDir;
     private final FanBridges fans;
-    private final BridgeForwards forwards = new BridgeForwards();
+    private final NftRuleset ruleset = new NftRuleset(this::isActive);
 
     /// Creates the driver of one member.
     ///
@@ -40,7 +40,7 @@ public final class BridgeDriver implements NetworkDriver {
         this.files = files;
         this.interfaces = new LinuxInterfaces(files);
         this.stateDir = stateDir.toAbsolutePath().normalize();
-        this.fans = new FanBridges(files, this.stateDir);
+        this.fans = new FanBridges(files, this.stateDir, ruleset);
     }
 
     @Override
@@ -112,14 +112,16 @@ public final class BridgeDriver implements NetworkDriver {
                 return;
             }
             folder(name).forgetApplied();
-            forwards.forget(name);
         }
         if (!link.isOwn()) {
             link.requireBridge();
             return;
         }
         var applied = folder(name).applied();
-        if (!applied.equals(wanted.toString())) {
+        if (applied.equals(wanted.toString())) {
+            // The table may have been deleted while no daemon ran.
+            setFirewall(wanted);
+        } else {
             apply(wanted, applied);
         }
         server(name).serve(wanted);
@@ -141,8 +143,12 @@ public final class BridgeDriver implements NetworkDriver {
         bridgeLink(name).configure(wanted);
         ports(name).set(wanted.ports());
         IpForwarding.enable(wanted);
-        new BridgeFirewall(name).set(wanted);
+        setFirewall(wanted);
         folder.saveApplied(wanted.toString());
+    }
+
+    private void setFirewall(Bridge bridge) {
+        ruleset.set(BridgeFirewall.table(bridge.name()), BridgeFirewall.chains(bridge));
     }
 
     @Override
@@ -152,8 +158,8 @@ public final class BridgeDriver implements NetworkDriver {
             return;
         }
         server(name).stop();
-        new BridgeFirewall(name).clear();
-        forwards.clear(name);
+        ruleset.delete(BridgeFirewall.table(name));
+        ruleset.delete(ForwardChains.table(name));
         bridgeLink(name).delete();
         folder(name).delete();
     }
@@ -214,7 +220,7 @@ public final class BridgeDriver implements NetworkDriver {
     @Override
     public synchronized void forward(LocalNetwork network, List<ForwardRule> rules) {
         if (isActive(network.name())) {
-            forwards.set(network, rules);
+            ruleset.set(ForwardChains.table(network.name()), ForwardChains.render(network, rules));
             if (!rules.isEmpty()) {
                 ports(network.name()).enableHairpin();
             }
@@ -229,6 +235,11 @@ public final class BridgeDriver implements NetworkDriver {
     @Override
     public boolean isActive(String name) {
         return bridgeLink(name).isOwn();
+    }
+
+    @Override
+    public void close() {
+        ruleset.close();
     }
 
     private BridgeLink bridgeLink(String name) {

@@ -43,14 +43,16 @@ final class FanBridges implements FanDriver {
 
     private final HostFiles files;
     private final Path stateDir;
+    private final NftRuleset ruleset;
 
     /// The nftables chains last applied to each fan network. They list its peers, so unchanged
     /// chains mean unchanged routes.
     private final Map<String, String> routed = new HashMap<>();
 
-    FanBridges(HostFiles files, Path stateDir) {
+    FanBridges(HostFiles files, Path stateDir, NftRuleset ruleset) {
         this.files = files;
         this.stateDir = stateDir;
+        this.ruleset = ruleset;
     }
 
     @Override
@@ -147,7 +149,7 @@ final class FanBridges implements FanDriver {
             forgetApplied(name);
             folder(name).write(ADDRESS, own);
             tunnel(name).delete();
-            FanFirewall.table(name).replace(FanFirewall.chains(network, own, Set.of()));
+            ruleset.set(FanFirewall.table(name), FanFirewall.chains(network, own, Set.of()));
             tunnel(name)
                     .create(Fan.of(network.config()), underlay.get(), mtu(network, underlay.get()));
             folder(name).write(APPLIED, settings(network, underlay.get()));
@@ -207,7 +209,7 @@ final class FanBridges implements FanDriver {
                 LOG.warn("Fan {}: another member has the address {} too", name, own.get());
             }
             routed.remove(name);
-            FanFirewall.table(name).replace(chains);
+            ruleset.set(FanFirewall.table(name), chains);
             tunnel(name).route(Fan.of(network.config()), others);
             routed.put(name, chains);
         }
@@ -244,7 +246,7 @@ final class FanBridges implements FanDriver {
         if (isOwn(network)) {
             routed.remove(network);
             tunnel(network).delete();
-            FanFirewall.table(network).delete();
+            ruleset.delete(FanFirewall.table(network));
             forgetApplied(network);
             folder(network).write(ADDRESS, "");
         }

@@ -3,7 +3,6 @@ package dev.pileus.runtime.network.bridge;
 import dev.pileus.api.Flags;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.LocalNetwork;
-import dev.pileus.runtime.network.HostCommand;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -45,6 +44,6 @@ final class FanFirewall {
     }
 
     static NftTable table(String network) {
-        return new NftTable(HostCommand.network(network), "pileusfan_" + network, "");
+        return new NftTable(network, "pileusfan_" + network, "");
     }
 }

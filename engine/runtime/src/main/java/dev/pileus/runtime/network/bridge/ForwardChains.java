@@ -120,4 +120,8 @@ final class ForwardChains {
         var text = IpLiterals.text(address);
         return address instanceof Inet6Address ? "[" + text + "]" : text;
     }
+
+    static NftTable table(String network) {
+        return new NftTable(network, "pileus-forwards_" + network, "");
+    }
 }

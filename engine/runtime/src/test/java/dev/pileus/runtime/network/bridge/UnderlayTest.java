@@ -58,7 +58,7 @@ class UnderlayTest {
     void leavesRoomForTheHeadersOfTheTunnel(int underlay, String asked, int mtu) {
         var config = Map.of(Fan.MODE, "fan", Fan.UNDERLAY, "10.1.2.0/24", "bridge.mtu", asked);
         var bridge =
-                new FanBridges(new HostFiles(folder), folder)
+                new FanBridges(new HostFiles(folder), folder, new NftRuleset(_ -> false))
                         .asBridge(
                                 new LocalNetwork("fan0", config),
                                 Optional.of(new Underlay("eth0", "10.1.2.3", underlay)));
