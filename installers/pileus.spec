@@ -46,6 +46,8 @@ cp -a %{roots}/pileus/. %{roots}/pileus-engine/. %{buildroot}
 /usr/bin/pileus-engine
 /usr/lib/pileus-engine
 /usr/lib/systemd/system/pileus-engine.service
+/usr/lib/systemd/system/pileus-containers.service
+/usr/lib/systemd/system/*.service.d
 /usr/share/doc/pileus-engine
 /usr/share/bash-completion/completions/pileus-engine
 /usr/share/zsh/site-functions/_pileus-engine
@@ -63,9 +65,12 @@ fi
 if [ $1 -eq 0 ]; then
     test ! -S /var/lib/pileus/engine/unix.socket || pileus-engine shutdown --timeout 600 || :
     systemctl disable --now pileus-engine.service >/dev/null 2>&1 || :
+    systemctl stop pileus-containers.service >/dev/null 2>&1 || :
+    /usr/lib/pileus-engine/bin/stop-containers || :
     systemctl stop pileus-cloud.service >/dev/null 2>&1 || :
 fi
 
 %posttrans engine
+systemctl start --no-block pileus-containers.service >/dev/null 2>&1 || :
 systemctl try-restart pileus-engine.service >/dev/null 2>&1 || :
 systemctl try-restart pileus-cloud.service >/dev/null 2>&1 || :

@@ -3,6 +3,7 @@ package dev.pileus.server;
 import ch.qos.logback.classic.Logger;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.database.DatabaseException;
+import dev.pileus.runtime.posix.SystemdNotify;
 import dev.pileus.runtime.posix.Umask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,7 @@ public final class DaemonMain {
         var daemon = Daemon.start(options);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(daemon::stop));
         PowerFailure.listen(daemon::shutDown);
+        SystemdNotify.ready(System.getenv());
         daemon.awaitShutdown();
         daemon.leaveHost();
     }

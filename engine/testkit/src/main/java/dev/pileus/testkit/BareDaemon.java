@@ -27,6 +27,10 @@ enum BareDaemon {
             WantedBy=multi-user.target
             """;
 
+    private static final String UNITS = "/etc/systemd/system/";
+    private static final String CONTAINERS_UNIT = "pileus-containers.service";
+    private static final String STOP_SCRIPT = "/usr/lib/pileus-engine/bin/stop-containers";
+
     private final String unit;
     private final String stateDir;
 
@@ -42,8 +46,15 @@ enum BareDaemon {
 
     /// Installs, enables and starts the unit, without waiting for the daemon.
     void start(BareHost host) {
-        host.write("/etc/systemd/system/" + unit, this == ENGINE ? packagedUnit() : INCUS_UNIT);
-        host.run("systemctl", "enable", "--now", unit);
+        if (this == ENGINE) {
+            host.write(UNITS + unit, packaged(unit));
+            host.write(UNITS + CONTAINERS_UNIT, packaged(CONTAINERS_UNIT));
+            host.write(STOP_SCRIPT, packaged("stop-containers"));
+            host.run("chmod", "+x", STOP_SCRIPT);
+        } else {
+            host.write(UNITS + unit, INCUS_UNIT);
+        }
+        host.run("systemctl", "enable", "--now", "--no-block", unit);
     }
 
     /// Writes the script that becomes a host's `/usr/bin/pileus-engine`, if the engine is built.
@@ -71,14 +82,14 @@ enum BareDaemon {
                 });
     }
 
-    private String packagedUnit() {
+    private static String packaged(String file) {
         var script =
                 Peer.PileusScript.find()
                         .orElseThrow(() -> new IllegalStateException("The engine is not built"));
         try {
-            return Files.readString(script.resolveSibling("installers").resolve(unit));
+            return Files.readString(script.resolveSibling("installers").resolve(file));
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + unit, e);
+            throw new UncheckedIOException("Cannot read " + file, e);
         }
     }
 }

@@ -289,7 +289,8 @@ final class ImageMounts {
                                 "--types",
                                 type.toString(),
                                 "--options",
-                                type.mountOptions(chosen),
+                                // Makes systemd unmount it before Ceph and the network stop.
+                                type.mountOptions(chosen) + ",_netdev",
                                 device.toString(),
                                 point.toString()),
                         FLUSHED_WITHIN));
