@@ -36,7 +36,8 @@ public record ContainerSpec(
         Map<String, String> environment,
         Map<String, String> sysctls,
         Map<String, String> resources,
-        List<String> raw) {
+        List<String> raw,
+        Grants grants) {
     public ContainerSpec {
         mounts = List.copyOf(mounts);
         nics = List.copyOf(nics);
@@ -55,6 +56,18 @@ public record ContainerSpec(
         /// The range of host user and group IDs that all containers without
         /// `security.idmap.isolated` share.
         public static final Ids SHARED = new Ids(false, 0, 0);
+    }
+
+    /// What a container gets from the host beyond the default.
+    ///
+    /// @param mknod whether the daemon creates harmless device nodes for it
+    /// @param setxattr whether the daemon marks directories as opaque for its overlay file systems
+    public record Grants(boolean mknod, boolean setxattr) {
+        public static final Grants NONE = new Grants(false, false);
+
+        public boolean intercepts() {
+            return mknod || setxattr;
+        }
     }
 
     /// The resource limits of a container.

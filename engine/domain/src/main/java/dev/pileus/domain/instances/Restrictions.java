@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.profiles.InstanceOptions;
 import dev.pileus.domain.projects.StoredProject;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -82,6 +83,11 @@ public final class Restrictions {
         }
         if (key.equals("security.nesting") && yes && !is("containers.nesting", ALLOW)) {
             throw refused(key, "Container nesting is forbidden");
+        }
+        if ((key.equals(InstanceOptions.MKNOD) || key.equals(InstanceOptions.SETXATTR))
+                && yes
+                && word("containers.interception", BLOCK).equals(BLOCK)) {
+            throw refused(key, "Container syscall interception is forbidden");
         }
         if (LOW_LEVEL.contains(key) && !is("containers.lowlevel", ALLOW)) {
             throw refused(key, "Use of low-level config is forbidden");

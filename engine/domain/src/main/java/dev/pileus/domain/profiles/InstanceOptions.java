@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// Validates the configuration keys of instances and profiles. Values that the host cannot apply
 /// are rejected, since they would keep the instances from starting.
 public final class InstanceOptions {
+    public static final String MKNOD = "security.syscalls.intercept.mknod";
+    public static final String SETXATTR = "security.syscalls.intercept.setxattr";
+
     private static final String VOLATILE = "volatile.";
 
     /// The prefix of keys that hold the properties of the source image.
@@ -99,7 +102,9 @@ public final class InstanceOptions {
                             "security.idmap.isolated",
                             "security.nesting",
                             "security.privileged",
-                            "security.protection.delete")
+                            "security.protection.delete",
+                            MKNOD,
+                            SETXATTR)
                     .keys(
                             integer(),
                             "boot.autostart.delay",

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Maps file owners between a container and the host, and limits access to what the container's
 /// root user may do.
-record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
+public record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
     private static final int PASS = 1;
 
     /// The identity mapping, for files accessed directly on the host's disk, where IDs are not
@@ -21,7 +21,7 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
     static final FileOwners NATURAL = new FileOwners(IdMap.SAME, IdMap.SAME);
 
     /// Reads the ID maps from the `/proc/PID` directory of a process.
-    static FileOwners of(Path process) throws IOException {
+    public static FileOwners of(Path process) throws IOException {
         return new FileOwners(
                 IdMap.parse(Files.readString(process.resolve("uid_map"))),
                 IdMap.parse(Files.readString(process.resolve("gid_map"))));
@@ -51,7 +51,8 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
         }
     }
 
-    private boolean knows(FileStatus status) {
+    /// Returns whether both the owner and the group of a file are mapped into the container.
+    public boolean knows(FileStatus status) {
         return users.knows(status.uid()) && groups.knows(status.gid());
     }
 

@@ -32,7 +32,8 @@ final class LxcConfig {
                     "c 1:7 rwm",
                     "c 1:8 rwm",
                     "c 1:9 rwm",
-                    "c 5:* rwm",
+                    "c 5:0 rwm",
+                    "c 5:2 rwm",
                     "c 136:* rwm",
                     "c 10:200 rwm",
                     "c 10:229 rwm");
@@ -57,9 +58,10 @@ final class LxcConfig {
             LxcFolders folders) {
         var config = new LxcConfig();
         config.system(launch);
+        config.seccomp(launch, folders);
         config.identity(launch, idmap);
         groups.config(launch.handle()).forEach(config.lines::add);
-        config.devices();
+        config.devices(launch);
         config.lines.addAll(limits);
         config.logs(folders.logs(launch.handle()));
         config.set("lxc.mount.auto", mounts.automatic(launch));
@@ -86,16 +88,31 @@ final class LxcConfig {
         set("lxc.autodev", "1");
         set("lxc.tty.max", "0");
         set("lxc.pty.max", "1024");
-        if (Files.isReadable(SECCOMP)) {
+    }
+
+    private void seccomp(ContainerSpec launch, LxcFolders folders) {
+        if (launch.grants().intercepts()) {
+            set("lxc.seccomp.profile", folders.seccompPolicy(launch.handle()).toString());
+            set("lxc.seccomp.notify.proxy", "unix:" + folders.seccompSocket());
+            // Without this, liblxc skips the policy if the daemon itself runs under a filter.
+            set("lxc.seccomp.allow_nesting", "1");
+        } else if (Files.isReadable(SECCOMP)) {
             set("lxc.seccomp.profile", SECCOMP.toString());
             set("lxc.seccomp.allow_nesting", launch.nesting() ? "1" : "0");
         }
     }
 
-    private void devices() {
+    private void devices(ContainerSpec launch) {
         lines.add(ControlGroups.setting("devices", "devices.deny", "a"));
-        DEVICES.forEach(
-                device -> lines.add(ControlGroups.setting("devices", "devices.allow", device)));
+        DEVICES.forEach(this::allow);
+        if (!launch.grants().mknod()) {
+            // Nested runtimes ask for the console, but a node made by mknod would be the host's.
+            allow("c 5:1 rwm");
+        }
+    }
+
+    private void allow(String rule) {
+        lines.add(ControlGroups.setting("devices", "devices.allow", rule));
     }
 
     private void identity(ContainerSpec launch, List<String> idmap) {
@@ -105,8 +122,8 @@ final class LxcConfig {
         }
         lines.addAll(idmap);
         // Mounts the root with nodev, since device nodes in an image would give access to the
-        // host's devices.
-        set("lxc.rootfs.options", "idmap=container,nodev");
+        // host's devices. Where nodes can be created, the devices cgroup alone decides.
+        set("lxc.rootfs.options", "idmap=container" + (launch.grants().mknod() ? "" : ",nodev"));
     }
 
     private void logs(Path logs) {

@@ -51,6 +51,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final LxcAppArmor appArmor;
     private final ContainerResources resources;
     private final Statistics statistics;
+    private final LxcInterception interception;
     private final LxcDevices devices = new LxcDevices(this);
     private final HostRequirements requirements = new HostRequirements(HostFiles.ofThisHost());
     private final AtomicReference<@Nullable SubordinateIds> announced = new AtomicReference<>();
@@ -69,6 +70,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         appArmor = new LxcAppArmor(AppArmor.ofThisHost(), folders.groupName());
         resources = new ContainerResources(groups, sockets, appArmor);
         statistics = new Statistics(groups);
+        interception = new LxcInterception(folders);
     }
 
     /// Returns the reader of these containers' metrics.
@@ -78,6 +80,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     /// Takes over the containers that an earlier daemon started.
     public void resumeGuestSockets() {
+        interception.resume(groups.populated());
         resources.resume();
     }
 
@@ -97,6 +100,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 .ifPresent(obstacle -> {
                     throw new ApiException(500, "Instances cannot be started here: " + obstacle);
                 });
+        interception.prepare(launch);
         var ended = launch.ids().isolated() ? startIsolated(launch) : startWithIds(launch);
         if (!ended.succeeded()) {
             throw new ApiException(
@@ -384,6 +388,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     @Override
     public void close() {
         sockets.close();
+        interception.close();
         groups.tidy();
     }
 }

@@ -43,6 +43,16 @@ final class LxcFolders {
         return stateDir.resolve("guestapi");
     }
 
+    /// Returns the socket for intercepted calls. Its name is no longer than that of the API's
+    /// socket, since the path of a socket is limited.
+    Path seccompSocket() {
+        return stateDir.resolve("notify.sock");
+    }
+
+    Path seccompPolicy(String handle) {
+        return containers().resolve(handle).resolve("seccomp");
+    }
+
     Path logs(String handle) {
         return stateDir.resolve("logs").resolve(handle);
     }

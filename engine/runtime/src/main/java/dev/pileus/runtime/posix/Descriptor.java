@@ -24,6 +24,7 @@ public final class Descriptor implements AutoCloseable {
     private static final int O_NONBLOCK = 04000;
     private static final int O_CLOEXEC = 02000000;
 
+    private static final int F_DUPFD_CLOEXEC = 1030;
     private static final short READABLE = 1;
     private static final short WRITABLE = 4;
 
@@ -43,6 +44,10 @@ public final class Descriptor implements AutoCloseable {
     /// if it has been renamed or replaced.
     public Path path() {
         return Path.of("/proc/self/fd/" + number);
+    }
+
+    Descriptor duplicate() throws IOException {
+        return new Descriptor(whileOpen(_ -> Libc.FCNTL.call(number, F_DUPFD_CLOEXEC, 0)));
     }
 
     /// Reopens the file without blocking on a file lease (`fcntl(2)`). While the result is open, no

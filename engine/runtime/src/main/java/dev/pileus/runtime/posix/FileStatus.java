@@ -15,6 +15,7 @@ public record FileStatus(
         int mode, long uid, long gid, long size, Instant accessed, Instant modified) {
     private static final int AT_EMPTY_PATH = 0x1000;
     private static final int BASIC = 0x7ff;
+    private static final int WITH_MOUNT = 0x1000;
     private static final int KIND = 0170000;
     private static final int LINK = 0120000;
     private static final int SOCKET = 0140000;
@@ -26,17 +27,17 @@ public record FileStatus(
     private static final int UID = 20;
     private static final int GID = 24;
     private static final int MODE = 28;
+    private static final int INODE = 32;
     private static final int SIZE = 40;
     private static final int ACCESSED = 64;
     private static final int MODIFIED = 112;
+    private static final int DEVICE = 136;
+    private static final int MOUNT = 144;
 
     /// Reads the status of the file that a descriptor refers to.
     public static FileStatus of(Descriptor found) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            var status = arena.allocate(LENGTH, Long.BYTES);
-            found.whileOpen(inner ->
-                    Libc.STATX.call(
-                            found.number(), inner.allocateFrom(""), AT_EMPTY_PATH, BASIC, status));
+            var status = read(arena, found);
             return new FileStatus(
                     Short.toUnsignedInt(status.get(ValueLayout.JAVA_SHORT, MODE)),
                     Integer.toUnsignedLong(status.get(ValueLayout.JAVA_INT, UID)),
@@ -45,6 +46,31 @@ public record FileStatus(
                     time(status, ACCESSED),
                     time(status, MODIFIED));
         }
+    }
+
+    /// Identifies a file together with the mount through which it was reached.
+    record Position(long mount, long device, long inode) {}
+
+    static Position position(Descriptor found) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var status = read(arena, found);
+            return new Position(
+                    status.get(ValueLayout.JAVA_LONG, MOUNT),
+                    status.get(ValueLayout.JAVA_LONG, DEVICE),
+                    status.get(ValueLayout.JAVA_LONG, INODE));
+        }
+    }
+
+    private static MemorySegment read(Arena arena, Descriptor found) throws IOException {
+        var status = arena.allocate(LENGTH, Long.BYTES);
+        found.whileOpen(inner ->
+                Libc.STATX.call(
+                        found.number(),
+                        inner.allocateFrom(""),
+                        AT_EMPTY_PATH,
+                        BASIC | WITH_MOUNT,
+                        status));
+        return status;
     }
 
     boolean isLink() {
@@ -118,7 +144,7 @@ public record FileStatus(
             Libc.SET_IDS.call(setresuid, -1, (int) uid, -1);
         }
 
-        private void assume() throws IOException {
+        void assume() throws IOException {
             Libc.PRCTL.call(PR_SET_SECUREBITS, NO_SETUID_FIXUP, 0L, 0L, 0L);
             Libc.SETFSGID.call((int) gid);
             Libc.SETFSUID.call((int) uid);

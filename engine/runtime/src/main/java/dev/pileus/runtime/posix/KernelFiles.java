@@ -1,15 +1,12 @@
 package dev.pileus.runtime.posix;
 
 import java.io.IOException;
-import java.lang.foreign.ValueLayout;
 import java.util.Set;
 
 /// Denies access to kernel pseudo file systems such as procfs and sysfs. A container accesses them
 /// with the privileges of its own root, but the daemon, acting on its behalf, would have those of
 /// the host's root.
 public final class KernelFiles {
-    /// Buffer size in bytes; larger than `struct statfs` on every architecture.
-    private static final int LENGTH = 256;
 
     /// The `statfs` magic numbers, from `linux/magic.h`, of the pseudo file systems to which access
     /// is denied.
@@ -38,14 +35,7 @@ public final class KernelFiles {
     ///
     /// @throws ErrnoException `EACCES` for such a file
     public static void refuse(Descriptor found) throws IOException {
-        var kind = new long[1];
-        found.whileOpen(arena -> {
-            var status = arena.allocate(LENGTH, Long.BYTES);
-            var done = Libc.FSTATFS.call(found.number(), status);
-            kind[0] = status.get(ValueLayout.JAVA_LONG, 0);
-            return done;
-        });
-        if (KINDS.contains(kind[0])) {
+        if (KINDS.contains(FileSystemStatus.of(found).kind())) {
             throw new ErrnoException("open", ErrnoException.EACCES);
         }
     }

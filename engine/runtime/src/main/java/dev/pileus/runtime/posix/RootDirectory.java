@@ -43,11 +43,11 @@ public final class RootDirectory implements AutoCloseable {
     private static final int O_WRONLY = 1;
     private static final int O_CREAT = 0100;
     private static final int O_EXCL = 0200;
-    private static final int O_CLOEXEC = 02000000;
-    private static final int O_PATH = 010000000;
+    static final int O_CLOEXEC = 02000000;
+    static final int O_PATH = 010000000;
 
     /// The open flag `O_NOFOLLOW`, whose value differs between CPU architectures.
-    private static final int O_NOFOLLOW =
+    static final int O_NOFOLLOW =
             System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
 
     /// Maximum attempts of `openat2`, which fails with `EAGAIN` on a concurrent rename.
@@ -352,7 +352,7 @@ public final class RootDirectory implements AutoCloseable {
                 .toList();
     }
 
-    private static Descriptor step(Descriptor from, String name) throws IOException {
+    static Descriptor step(Descriptor from, String name) throws IOException {
         return open(from.number(), name, O_PATH | O_NOFOLLOW, 0, IN_ROOT | NO_MAGIC_LINKS);
     }
 
@@ -366,7 +366,7 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    private static Descriptor open(int at, String path, int flags, int mode, long resolve)
+    static Descriptor open(int at, String path, int flags, int mode, long resolve)
             throws IOException {
         try (var arena = Arena.ofConfined()) {
             var how = arena.allocate(HOW);

@@ -78,7 +78,8 @@ class HostRequirementsTest {
                         Map.of(),
                         Map.of(),
                         Map.of(),
-                        List.of());
+                        List.of(),
+                        ContainerSpec.Grants.NONE);
         return requirements.advice(launch, errors);
     }
 

@@ -107,7 +107,8 @@ class LxcAppArmorTest {
                         Map.of(),
                         Map.of(),
                         Map.of(),
-                        List.of(raw));
+                        List.of(raw),
+                        ContainerSpec.Grants.NONE);
         return member.confine(launch, String.join("\n", raw) + "\n");
     }
 }

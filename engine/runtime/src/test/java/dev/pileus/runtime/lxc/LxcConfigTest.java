@@ -132,7 +132,8 @@ class LxcConfigTest {
                         environment,
                         Map.of(),
                         Map.of(),
-                        List.of());
+                        List.of(),
+                        ContainerSpec.Grants.NONE);
         return LxcConfig.of(
                 launch,
                 List.of("lxc.idmap = u 0 1000000 1000000000"),

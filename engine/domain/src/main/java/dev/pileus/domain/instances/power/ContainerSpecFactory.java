@@ -71,7 +71,16 @@ public final class ContainerSpecFactory {
                 family(instance, "environment."),
                 family(instance, "linux.sysctl."),
                 family(instance, "limits.kernel."),
-                instance.setting("raw.lxc").lines().filter(line -> !line.isBlank()).toList());
+                instance.setting("raw.lxc").lines().filter(line -> !line.isBlank()).toList(),
+                grants(instance));
+    }
+
+    /// Intercepts nothing for a privileged container, which may make those calls itself.
+    private static ContainerSpec.Grants grants(StoredInstance instance) {
+        var unprivileged = !instance.flag("security.privileged");
+        return new ContainerSpec.Grants(
+                unprivileged && instance.flag(InstanceOptions.MKNOD),
+                unprivileged && instance.flag(InstanceOptions.SETXATTR));
     }
 
     private static ContainerSpec.Ids ids(StoredInstance instance) {
