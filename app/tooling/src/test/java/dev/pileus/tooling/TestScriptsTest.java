@@ -63,6 +63,7 @@ class TestScriptsTest {
         "--part 0/5, such as 3/5",
         "--part 6/5, such as 3/5",
         "--fuzz soon, whole minutes",
+        "--host lvm floppy, some of: install",
         "--all --quick, does not expect '--quick'",
         "--everything, does not know '--everything'",
     })
