@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// @param rules further rules, as the administrator wrote them
 public record ContainerProfile(
         String name, boolean privileged, boolean nesting, List<String> rules) {
+    /// A read-only remount of `/`, as at a shutdown, would reach the whole pool's file system.
     private static final String COMMON =
             """
             capability,
@@ -18,6 +19,8 @@ public record ContainerProfile(
             network,
             unix,
             umount,
+            deny mount options=(ro,remount) -> /,
+            deny mount options=(ro,remount,silent) -> /,
             signal (receive),
             signal peer=@{profile_name},
             ptrace (readby, tracedby),
@@ -63,7 +66,7 @@ public record ContainerProfile(
 
     /// The mounts of an ordinary boot, which leave `/proc` and `/sys` in their places. systemd
     /// assembles the sandboxes of services in `/run/systemd`, and current versions of `mount`
-    /// attach each new file system by a move.
+    /// attach each new file system by a move. AppArmor 3.0 lets a bare `remount` match no flags.
     private static final String BOOT_MOUNTS =
             """
             mount fstype={tmpfs,ramfs,devpts,mqueue,hugetlbfs,overlay,fuse,fuse.*},
@@ -75,15 +78,13 @@ public record ContainerProfile(
             mount options=(rw,rbind) %1$s,
             mount options=(rw,move),
             deny mount options=(rw,move) /{proc,sys}/{,**},
-            remount /,
             remount %1$s,
-            remount /sys/fs/cgroup/,
-            deny mount options=(ro,remount) -> /,
-            deny mount options=(ro,remount,silent) -> /,
+            mount options=(remount) options in (%2$s) -> %1$s,
+            mount options=(remount) options in (%2$s) -> /{,sys/fs/cgroup/},
             mount -> /run/systemd/**,
             pivot_root /run/systemd/**,
             """
-                            .formatted(PathGlobs.except("/", "proc/", "sys/"))
+                            .formatted(PathGlobs.except("/", "proc/", "sys/"), "ro,bind,nosuid,nodev,noexec,noatime,relatime,strictatime,silent")
                     + Stream.of("private", "shared", "slave", "unbindable")
                             .flatMap(kind -> Stream.of(kind, "r" + kind))
                             .map("mount options=(rw,make-%s) -> /{,**},\n"::formatted)
