@@ -7,6 +7,7 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.Interrupts.Work;
 import dev.pileus.domain.instances.creation.ImageVolumes;
 import dev.pileus.domain.instances.lifecycle.Autostart;
+import dev.pileus.domain.instances.lifecycle.ConfinementWarnings;
 import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
 import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
@@ -102,6 +103,11 @@ final class InstanceTasks implements AutoCloseable {
         var steps = new ArrayList<>(moves.recovery());
         steps.addAll(List.of(volumes::run, this::startInstances, () -> repeat(moves, volumes)));
         begin(clock, steps);
+    }
+
+    /// Updates the warnings about confinement, at once and then every minute.
+    void schedule(ConfinementWarnings warnings) {
+        begin(tidying, List.of(warnings::reconcile, () -> everyAlone(TIDY, warnings::reconcile)));
     }
 
     /// Polls the snapshot schedules, several times a minute.
@@ -203,7 +209,7 @@ final class InstanceTasks implements AutoCloseable {
         try {
             work.run();
         } catch (DatabaseException e) {
-            LOG.debug("Looks after shared pools later: {}", e.getMessage());
+            LOG.debug("Repeats a periodic task later: {}", e.getMessage());
         }
     }
 

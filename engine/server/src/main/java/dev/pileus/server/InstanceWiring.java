@@ -22,6 +22,7 @@ import dev.pileus.domain.instances.creation.InstanceImport;
 import dev.pileus.domain.instances.creation.InstanceReservation;
 import dev.pileus.domain.instances.creation.RebuildService;
 import dev.pileus.domain.instances.creation.RootVolumeFiller;
+import dev.pileus.domain.instances.lifecycle.ConfinementWarnings;
 import dev.pileus.domain.instances.lifecycle.InstanceRecovery;
 import dev.pileus.domain.instances.lifecycle.InstanceRefresh;
 import dev.pileus.domain.instances.lifecycle.InstanceRelocation;
@@ -47,6 +48,7 @@ import dev.pileus.domain.scriptlets.LiveClusterData;
 import dev.pileus.domain.scriptlets.ScriptletService;
 import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.runtime.images.TemplateFiles;
+import dev.pileus.runtime.lxc.LxcConfinement;
 import dev.pileus.runtime.lxc.LxcContainers;
 import dev.pileus.runtime.lxc.LxcDevices;
 import dev.pileus.runtime.storage.DirFolders;
@@ -88,6 +90,7 @@ final class InstanceWiring implements AutoCloseable {
     final InstanceRefresh refresh;
     final InstanceRelocation relocation;
     private final InstanceTasks tasks;
+    private final ConfinementWarnings confinement;
     private final InstanceAccessWiring access;
 
     /// Creates the instance services.
@@ -119,6 +122,12 @@ final class InstanceWiring implements AutoCloseable {
                         VolumeCustody.Activity.of(containers, work));
         networks = definitions.networkHost();
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
+        confinement =
+                new ConfinementWarnings(
+                        base.global,
+                        base.here,
+                        definitions.warnings(),
+                        new LxcConfinement(containers));
         devices = new LxcDevices(containers);
         power =
                 new InstanceRunner(
@@ -309,7 +318,7 @@ final class InstanceWiring implements AutoCloseable {
     /// @param moveWiring recovers interrupted moves and evacuations
     /// @param storage recovers custom volumes before the instances that use them start
     AutoCloseable start(MoveWiring moveWiring, ImageAndVolumeWiring storage) {
-        containers.resumeGuestSockets();
+        containers.resume();
         tasks.start(moveWiring, storage.recovery);
         tasks.schedule(
                 SnapshotScheduler.of(
@@ -322,6 +331,7 @@ final class InstanceWiring implements AutoCloseable {
                                 storage.volumes,
                                 storage.snapshots),
                         base.operations));
+        tasks.schedule(confinement);
         return tasks;
     }
 

@@ -84,7 +84,9 @@ public record ContainerProfile(
             mount -> /run/systemd/**,
             pivot_root /run/systemd/**,
             """
-                            .formatted(PathGlobs.except("/", "proc/", "sys/"), "ro,bind,nosuid,nodev,noexec,noatime,relatime,strictatime,silent")
+                            .formatted(
+                                    PathGlobs.except("/", "proc/", "sys/"),
+                                    "ro,bind,nosuid,nodev,noexec,noatime,relatime,strictatime,silent")
                     + Stream.of("private", "shared", "slave", "unbindable")
                             .flatMap(kind -> Stream.of(kind, "r" + kind))
                             .map("mount options=(rw,make-%s) -> /{,**},\n"::formatted)

@@ -79,7 +79,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     }
 
     /// Takes over the containers that an earlier daemon started.
-    public void resumeGuestSockets() {
+    public void resume() {
         interception.resume(groups.populated());
         resources.resume();
     }
