@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,10 +73,9 @@ public final class AppArmor {
         if (label("self").filter(CONFINED.asMatchPredicate()).isPresent()) {
             return Optional.of("the daemon is itself confined by a profile");
         }
-        return Stream.of(PARSER, "aa-exec")
-                .filter(program -> programs.apply(program).isEmpty())
-                .findFirst()
-                .map("the program %s is missing (apt-get install apparmor)"::formatted);
+        return programs.apply(PARSER).isPresent()
+                ? Optional.empty()
+                : Optional.of("the program " + PARSER + " is missing (apt-get install apparmor)");
     }
 
     /// Returns whether containers can get policy namespaces. These do not nest, so a daemon that
@@ -105,8 +103,20 @@ public final class AppArmor {
     }
 
     private Optional<String> label(String process) {
-        return host.text("proc/" + process + "/attr/apparmor/current")
-                .or(() -> host.text("proc/" + process + "/attr/current"));
+        return host.text("proc/" + process + labelFile());
+    }
+
+    /// Returns the file of a process' label. AppArmor has its own directory since Linux 5.8.
+    private String labelFile() {
+        return host.exists("proc/self/attr/apparmor") ? "/attr/apparmor/current" : "/attr/current";
+    }
+
+    /// Returns the words to put before a command to run it under a loaded profile. `aa-exec` fails
+    /// in a new PID namespace, since it looks itself up in `/proc` by number.
+    List<String> launcher(String name) {
+        var script =
+                "printf 'changeprofile %s' \"$0\" >/proc/self" + labelFile() + " && exec \"$@\"";
+        return List.of("sh", "-c", script, name);
     }
 
     /// Loads a profile, or replaces the one of the same name.

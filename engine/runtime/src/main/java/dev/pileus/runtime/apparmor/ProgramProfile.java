@@ -20,7 +20,6 @@ record ProgramProfile(String name, String rules) {
                 %s}
                 """
                         .formatted(name, rules));
-        // Changes the profile before the exec, which would else clear the parent-death signal.
-        return List.of("aa-exec", "--immediate", "--profile=" + name, "--");
+        return appArmor.launcher(name);
     }
 }

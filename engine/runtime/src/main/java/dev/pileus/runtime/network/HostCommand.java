@@ -39,7 +39,7 @@ public final class HostCommand {
         return run(List.of(), program, debian, without, arguments);
     }
 
-    /// Runs a program through a launcher, such as `aa-exec`, and returns its standard output.
+    /// Runs a program through a launcher that confines it, and returns its standard output.
     ///
     /// @param launcher the words before the program; none to run it directly
     public String run(

@@ -28,7 +28,6 @@ public final class AppArmorHost {
                         .file(KERNEL + ".remove", "")
                         .file("proc/self/status", "CapEff:\t000001ffffffffff")
                         .file("proc/self/attr/apparmor/current", "unconfined")
-                        .file("aa-exec", "")
                         .file(
                                 "apparmor_parser",
                                 """

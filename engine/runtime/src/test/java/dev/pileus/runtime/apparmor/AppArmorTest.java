@@ -64,7 +64,7 @@ class AppArmorTest {
         var link = Files.createSymbolicLink(root.resolve("link"), odd);
         var command =
                 ArchiveSandbox.of(host.appArmor, List.of(), List.of(link)).enter(List.of("tar"));
-        assertThat(command).contains("aa-exec").endsWith("--", "tar");
+        assertThat(command).anyMatch(word -> word.startsWith("pileus-archive-")).endsWith("tar");
         assertThat(host.loaded()).contains(root + "/a??r??????/{,**} rwl,");
     }
 
@@ -86,6 +86,6 @@ class AppArmorTest {
         var config = List.of(line.replace("FOLDER", root.toString()));
         var profile = new DnsmasqProfile(host.appArmor, root);
         assertThat(profile.isMissingFrom(7, config)).isEqualTo(confined);
-        assertThat(profile.load(config).contains("aa-exec")).isEqualTo(confined);
+        assertThat(profile.load(config).isEmpty()).isNotEqualTo(confined);
     }
 }
