@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 
 /// Listens on the Unix socket. Any process with permission to open it has unrestricted access.
@@ -23,7 +25,7 @@ public final class UnixListener {
     ///   unknown
     public static void open(HttpServer server, Path socket, String group) throws IOException {
         Files.deleteIfExists(socket);
-        var connector = new UnixDomainServerConnector(server.jetty(), HttpServer.http());
+        var connector = new UnixDomainServerConnector(server.jetty(), http());
         connector.setUnixDomainPath(socket);
         connector.setIdleTimeout(HttpServer.idle().toMillis());
         try {
@@ -32,6 +34,18 @@ public final class UnixListener {
             throw new IOException("cannot listen on " + socket + ": " + e.getMessage(), e);
         }
         admit(socket, group);
+    }
+
+    /// Accepts any `Host` header, which means nothing on a Unix socket. The WebSocket library of
+    /// pylxd sends `localhost:None`.
+    private static HttpConnectionFactory http() {
+        var http = HttpServer.http();
+        var configuration = http.getHttpConfiguration();
+        configuration.setHttpCompliance(
+                configuration
+                        .getHttpCompliance()
+                        .with("any host", HttpCompliance.Violation.UNSAFE_HOST_HEADER));
+        return http;
     }
 
     private static GroupPrincipal group(String name, FileSystem files) throws IOException {
