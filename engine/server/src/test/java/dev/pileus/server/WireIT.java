@@ -102,6 +102,30 @@ class WireIT {
     }
 
     @Test
+    void onlyAFullInstanceHasStateAndSnapshots() {
+        member.home().incus("storage", "create", "pool", "dir").output();
+        member.home().incus("create", "--empty", "c1", "-s", "pool").output();
+
+        assertThat(friend.get("/1.0/instances/c1").metadata().propertyNames())
+                .contains("name", "expanded_config")
+                .doesNotContain("state", "snapshots")
+                .hasSameElementsAs(
+                        friend.get("/1.0/instances?recursion=1")
+                                .metadata()
+                                .path(0)
+                                .propertyNames());
+        assertThat(friend.get("/1.0/instances/c1?recursion=1").metadata().propertyNames())
+                .contains("state", "snapshots")
+                .hasSameElementsAs(
+                        friend.get("/1.0/instances?recursion=2")
+                                .metadata()
+                                .path(0)
+                                .propertyNames());
+        assertThat(friend.get("/1.0/instances?filter=name+eq+c1").metadata())
+                .hasToString("[\"/1.0/instances/c1\"]");
+    }
+
+    @Test
     void acceptsAVersionWithAndWithoutQuotes() {
         for (var quote : List.of("\"", "")) {
             var etag = friend.get("/1.0").header("ETag").replace("\"", "");

@@ -1,7 +1,8 @@
 package dev.pileus.server.http.routes;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pileus.api.ApiException;
-import dev.pileus.api.Backup;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Instance.InstancePost;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -24,7 +25,6 @@ import dev.pileus.server.http.Listing;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
-import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `/1.0/instances`: lists instances, and reads or changes one on the member that hosts it.
@@ -83,11 +83,14 @@ public final class InstanceRoutes implements Routes {
         if (!request.wantsObjects() && !Listing.isFiltered(request)) {
             return ApiResponse.of(lists.urls(project));
         }
-        return Listing.flowing(request, lists.list(project, depth(request)), InstanceRoutes::url);
-    }
-
-    private static RecursionDepth depth(Request request) {
-        return request.recursion() > 1 ? RecursionDepth.EVERYTHING : RecursionDepth.OBJECTS;
+        if (request.recursion() > 1) {
+            return Listing.flowing(
+                    request, lists.list(project, RecursionDepth.EVERYTHING), InstanceRoutes::url);
+        }
+        return Listing.flowing(
+                request,
+                lists.list(project, RecursionDepth.OBJECTS).map(PlainInstance::new),
+                plain -> url(plain.instance()));
     }
 
     /// Returns an instance from the member that hosts it. Falls back on the database if that member
@@ -103,26 +106,26 @@ public final class InstanceRoutes implements Routes {
             if (instances.isHere(instance)) {
                 throw e;
             }
-            var stored = lists.showStored(instance);
-            return ApiResponse.editable(stored, stored.writable());
+            return plain(lists.showStored(instance));
         }
     }
 
     private ApiResponse show(Request request, StoredInstance instance) {
-        var shown =
-                lists.show(
-                        instance,
-                        request.wantsObjects()
-                                ? RecursionDepth.EVERYTHING
-                                : RecursionDepth.OBJECTS);
-        var stored =
-                request.wantsObjects() ? backups.list(BackupOwner.of(instance)) : List.<Backup>of();
+        if (!request.wantsObjects()) {
+            return plain(lists.show(instance, RecursionDepth.OBJECTS));
+        }
+        var shown = lists.show(instance, RecursionDepth.EVERYTHING);
+        var stored = backups.list(BackupOwner.of(instance));
         if (stored.isEmpty()) {
             return ApiResponse.editable(shown, shown.writable());
         }
         ObjectNode whole = Json.mapper().valueToTree(shown);
         whole.set("backups", Json.mapper().valueToTree(stored));
         return ApiResponse.editable(whole, shown.writable());
+    }
+
+    private static ApiResponse plain(Instance instance) {
+        return ApiResponse.editable(new PlainInstance(instance), instance.writable());
     }
 
     private ApiResponse replace(Request request, StoredInstance instance) {
@@ -180,4 +183,9 @@ public final class InstanceRoutes implements Routes {
     private static String url(Instance instance) {
         return Urls.in(instance.project(), "instances", instance.name());
     }
+
+    /// Omits the keys that only a deeper recursion fills, as Incus does. pylxd copies every key
+    /// into its object, where even a null `snapshots` or `state` replaces the member of that name.
+    record PlainInstance(
+            @JsonUnwrapped @JsonIgnoreProperties({"state", "snapshots"}) Instance instance) {}
 }
