@@ -46,17 +46,24 @@ class AccessIT {
                             .sorted(
                                     Comparator.comparing((Route route) -> route.path().toString())
                                             .thenComparing(Route::method))
-                            .map(route -> line(route, callers))
+                            .map(route -> line(route, route.path().toString(), callers))
                             .collect(Collectors.joining());
             // to review new routes with diff
             Files.writeString(
                     Files.createDirectories(Path.of("target")).resolve("access.txt"), actual);
             assertThat(actual).isEqualTo(table());
+            for (var route : member.routes()) {
+                var path = route.path().toString();
+                if (path.startsWith("/1.0/instances")) {
+                    var alias = path.replace("/instances", "/containers");
+                    assertThat(actual).as(alias).contains(line(route, alias, callers));
+                }
+            }
         }
     }
 
-    private static String line(Route route, List<HttpsPeer> callers) {
-        var path = route.path().toString().replaceAll("\\{\\w+}", "x1") + "?project=p1";
+    private static String line(Route route, String template, List<HttpsPeer> callers) {
+        var path = template.replaceAll("\\{\\w+}", "x1") + "?project=p1";
         var statuses =
                 callers.stream()
                         .limit(LAST.contains(route.path().toString()) ? 3 : callers.size())

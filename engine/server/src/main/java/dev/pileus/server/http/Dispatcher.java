@@ -125,7 +125,9 @@ final class Dispatcher {
 
     /// Splits the path before decoding it, so that an encoded slash stays part of a name.
     private static List<String> segments(String path) {
-        return PathTemplate.segments(path).stream().map(Dispatcher::decode).toList();
+        return PathTemplate.segments(ContainersAlias.resolve(path)).stream()
+                .map(Dispatcher::decode)
+                .toList();
     }
 
     private static String decode(String segment) {

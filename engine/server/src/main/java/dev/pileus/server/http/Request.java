@@ -80,9 +80,9 @@ public final class Request {
         return exchange.getMethod();
     }
 
-    /// Path and query as they were sent.
+    /// Returns the encoded path and query, with the [ContainersAlias] resolved.
     public URI uri() {
-        return URI.create(exchange.getHttpURI().getPathQuery());
+        return URI.create(ContainersAlias.resolve(exchange.getHttpURI().getPathQuery()));
     }
 
     public Caller caller() {
