@@ -10,6 +10,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.groups.GroupMembership;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
@@ -83,7 +84,8 @@ public final class MoveService implements InstanceDelivery {
     /// Starts an operation that moves an instance to another member, project or storage pool, and
     /// may rename and reconfigure it on the way. If the move fails, all of that is reverted.
     ///
-    /// @param target a member name, `@GROUP`, or empty to stay on this member
+    /// @param target a member name, `@GROUP`, or empty to stay on this member unless the new
+    ///   project may not use it
     /// @throws ApiException 400 if the instance is up and no `refresh` allows its restart, or if
     ///   the move is not supported; also any placement error
     public Operation moving(StoredInstance instance, InstancePost wanted, String target) {
@@ -92,7 +94,8 @@ public final class MoveService implements InstanceDelivery {
             requireDown(instance, wanted.live());
         }
         var wish = PlacementTarget.of(target);
-        var staying = target.isEmpty() || target.equals(here.name());
+        var allowedHere = isAllowedHere(instance, wanted.project());
+        var staying = target.isEmpty() ? allowedHere : target.equals(here.name());
         var planned = relocation.plan(instance, wanted, staying);
         if (staying && !InstanceRelocation.differ(instance, planned)) {
             throw new ApiException(
@@ -111,8 +114,10 @@ public final class MoveService implements InstanceDelivery {
         if (wanted.instanceOnly() && !staying && !snapshots.list(instance).isEmpty()) {
             throw new ApiException(400, "Snapshots move with their instance: delete them first");
         }
-        if (staying && !planned.project().equals(instance.project())) {
-            requireAllowedHere(planned);
+        if (staying && !allowedHere) {
+            throw new ApiException(
+                    403,
+                    "Cluster member \"%s\" may not be used in that project".formatted(here.name()));
         }
         var home = staying ? Optional.<Member>empty() : Optional.of(home(planned, wish));
         home.ifPresent(member ->
@@ -159,22 +164,19 @@ public final class MoveService implements InstanceDelivery {
         }
     }
 
-    /// Rejects a project whose cluster groups do not include this member.
-    private void requireAllowedHere(StoredInstance planned) {
-        database.readLatest(reader -> {
-            var allowed = PlacementService.allowedGroups(Projects.known(reader, planned.project()));
-            if (here.isClustered()
-                    && !allowed.isEmpty()
-                    && GroupMembership.byMember(reader)
+    /// Returns false if the instance enters a project whose cluster groups exclude this member.
+    private boolean isAllowedHere(StoredInstance instance, String project) {
+        if (!here.isClustered() || project.isEmpty() || project.equals(instance.project())) {
+            return true;
+        }
+        Caller.requireUse(project);
+        return database.readLatest(reader -> {
+            var allowed = PlacementService.allowedGroups(Projects.known(reader, project));
+            return allowed.isEmpty()
+                    || GroupMembership.byMember(reader)
                             .getOrDefault(here.name(), List.of())
                             .stream()
-                            .noneMatch(allowed::contains)) {
-                throw new ApiException(
-                        403,
-                        "Cluster member \"%s\" may not be used in that project"
-                                .formatted(here.name()));
-            }
-            return allowed;
+                            .anyMatch(allowed::contains);
         });
     }
 
@@ -194,7 +196,9 @@ public final class MoveService implements InstanceDelivery {
         var chosen =
                 database.readLatest(reader ->
                         placement.choose(
-                                reader, online, needs(reader, instance, wish, Set.of(here.id()))));
+                                reader,
+                                online,
+                                needs(reader, instance, asked, Set.of(here.id())).withWish(wish)));
         return known(chosen.name());
     }
 
@@ -214,11 +218,13 @@ public final class MoveService implements InstanceDelivery {
         return chosen.isPresent() ? new PlacementTarget.OnMember(chosen.get().name()) : asked;
     }
 
-    /// Returns the constraints on a requested move; 403 if the project forbids choosing a target.
+    /// Returns the constraints on a requested move; 403 for a target if the project forbids one.
     public static PlacementNeeds needs(
             Reader reader, StoredInstance instance, PlacementTarget wish, Set<Long> excluded) {
         var project = Projects.known(reader, instance.project());
-        Instances.requireTargets(project);
+        if (!(wish instanceof PlacementTarget.Anywhere)) {
+            Instances.requireTargets(project);
+        }
         return new PlacementNeeds(
                 wish,
                 instance.own().architecture(),
@@ -292,10 +298,14 @@ public final class MoveService implements InstanceDelivery {
         }
     }
 
+    /// Returns the keys that record the target. An instance that is placed anew loses its cluster
+    /// group, or an evacuation would search only members that its project may not use.
     private static Map<String, String> keys(PlacementTarget wish) {
-        return wish instanceof PlacementTarget.InGroup(var group)
-                ? Map.of(Instance.CLUSTER_GROUP, group)
-                : Map.of();
+        return switch (wish) {
+            case PlacementTarget.InGroup(var group) -> Map.of(Instance.CLUSTER_GROUP, group);
+            case PlacementTarget.Anywhere _ -> Map.of(Instance.CLUSTER_GROUP, "");
+            case PlacementTarget.OnMember _ -> Map.of();
+        };
     }
 
     private StoredInstance latest(StoredInstance instance) {

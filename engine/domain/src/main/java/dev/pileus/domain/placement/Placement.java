@@ -115,6 +115,11 @@ public final class Placement {
             return new PlacementNeeds(wish, architecture, Set.of(), Set.of());
         }
 
+        /// Returns a copy with another target, such as the choice of a scriptlet.
+        public PlacementNeeds withWish(PlacementTarget other) {
+            return new PlacementNeeds(other, architecture, allowedGroups, excluded);
+        }
+
         boolean allows(PlacementCandidate candidate) {
             return !excluded.contains(candidate.id())
                     && candidate.runs(architecture)
