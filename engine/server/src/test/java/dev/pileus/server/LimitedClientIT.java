@@ -103,6 +103,32 @@ class LimitedClientIT {
     }
 
     @Test
+    void exportsAndPublishesOnlyWithModestCompression() {
+        incus("project", "set", "p1", "restricted.backups=allow");
+        incus("create", "--empty", "packed", "-s", "own", "--project", "p1");
+        var body =
+                """
+                {"compression_algorithm": "%s", "source": {"type": "instance", "name": "packed"}}
+                """;
+
+        for (var path : List.of("/1.0/instances/packed/backups", "/1.0/images")) {
+            var refused = guest.ask("POST", path + PROJECT, body.formatted("xz -9 -T99"));
+            assertThat(refused.status()).as(path).isEqualTo(403);
+            assertThat(refused.error()).contains("one thread");
+
+            var id =
+                    guest.ask("POST", path + PROJECT, body.formatted("xz -1"))
+                            .metadata()
+                            .path("id")
+                            .stringValue();
+            var ended = guest.get("/1.0/operations/" + id + "/wait" + PROJECT);
+            assertThat(ended.metadata().path("status").stringValue())
+                    .as(ended.body())
+                    .isEqualTo("Success");
+        }
+    }
+
+    @Test
     void strangersDoNotLearnWhichProjectsThereAre() {
         var stranger = member.stranger();
         for (var path : new String[] {"/1.0/images", "/1.0/images/x", "/1.0/images/aliases/x"}) {

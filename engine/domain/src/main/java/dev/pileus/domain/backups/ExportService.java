@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.NewBackup;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Database;
+import dev.pileus.domain.caller.CompressionLimits;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.Restrictions;
@@ -27,6 +28,7 @@ public final class ExportService {
     private final Exporter exporter;
     private final OperationsService operations;
     private final EventHub events;
+    private final CompressionLimits compressors = new CompressionLimits();
 
     /// Creates the service.
     ///
@@ -57,7 +59,7 @@ public final class ExportService {
     /// the archive.
     ///
     /// @throws ApiException 400 for a request that this server cannot fulfil, 403 if the project
-    ///   forbids backups
+    ///   forbids backups or the compression exceeds the [CompressionLimits]
     Export prepare(BackupOwner owner, NewBackup wanted) {
         var project = database.read(reader -> Projects.known(reader, owner.project()));
         Restrictions.of(project).checkBackups();
@@ -65,12 +67,13 @@ public final class ExportService {
             throw new ApiException(400, "This server cannot upload backups to a target");
         }
         var algorithm =
-                wanted.compressionAlgorithm().isEmpty()
-                        ? settings.value(project.config(), COMPRESSION)
-                        : wanted.compressionAlgorithm();
+                CompressionLimits.choose(
+                        wanted.compressionAlgorithm(),
+                        settings.value(project.config(), COMPRESSION));
         archives.checkCompression(algorithm);
         return (output, progress) -> {
-            try (var archive = archives.write(new CountedOutput(output, progress), algorithm)) {
+            try (var _ = compressors.acquire();
+                    var archive = archives.write(new CountedOutput(output, progress), algorithm)) {
                 exporter.export(owner, !wanted.withoutSnapshots(), archive);
                 archive.finish();
             }

@@ -5,6 +5,7 @@ import dev.pileus.api.NewImage;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.caller.CompressionLimits;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -28,6 +29,7 @@ public final class ImagePublishing {
     private final ImageImportService intake;
     private final ConfigValues settings;
     private final InstantSource time;
+    private final CompressionLimits compressors = new CompressionLimits();
 
     /// Creates the service.
     ///
@@ -67,14 +69,14 @@ public final class ImagePublishing {
     /// Starts an operation that publishes a local instance or one of its snapshots as an image.
     ///
     /// @throws ApiException 400 if the source is a running instance, 404 if it is a missing
-    ///   snapshot
+    ///   snapshot, 403 if the compression exceeds the [CompressionLimits]
     public Operation publish(StoredInstance instance, NewImage wanted) {
         var source = wanted.source().name();
         requirePublishable(instance, source);
         var algorithm =
-                wanted.compressionAlgorithm().isEmpty()
-                        ? ImageSettings.of(database, settings, instance.project()).compression()
-                        : wanted.compressionAlgorithm();
+                CompressionLimits.choose(
+                        wanted.compressionAlgorithm(),
+                        ImageSettings.of(database, settings, instance.project()).compression());
         var manifest =
                 new ImageManifest(
                         instance.own().architecture(),
@@ -86,13 +88,15 @@ public final class ImagePublishing {
                 "Publishing image",
                 (upload, progress) -> {
                     progress.put("create_image_from_container_pack_progress", "Packing the image");
-                    work.<RuntimeException>alone(
-                            instance.id(),
-                            _ -> {
-                                try (var folder = open(instances.latest(instance), source)) {
-                                    files.pack(folder.path(), manifest, algorithm, upload);
-                                }
-                            });
+                    try (var _ = compressors.acquire()) {
+                        work.<RuntimeException>alone(
+                                instance.id(),
+                                _ -> {
+                                    try (var folder = open(instances.latest(instance), source)) {
+                                        files.pack(folder.path(), manifest, algorithm, upload);
+                                    }
+                                });
+                    }
                     return new ImageImportService.Delivery(upload, ImageRequest.of(wanted), false);
                 });
     }

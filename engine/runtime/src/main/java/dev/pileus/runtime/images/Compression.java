@@ -111,7 +111,13 @@ public enum Compression {
 
     /// Returns the command that decompresses to standard output; empty for an uncompressed file.
     public List<String> unpacker() {
-        return program.isEmpty() ? List.of() : List.of(program, "-dcq");
+        return switch (this) {
+            case NONE -> List.of();
+            // The file chooses the dictionary size, up to 4 GiB; `xz -9` needs 65 MiB. The limit of
+            // zstd is 128 MiB by default.
+            case XZ -> List.of(program, "-dcq", "--memlimit-decompress=256MiB");
+            default -> List.of(program, "-dcq");
+        };
     }
 
     /// Fails with 400 if the host lacks the program for this format.

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Image;
 import dev.pileus.domain.images.ImageManifest;
+import dev.pileus.runtime.HostPipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +31,7 @@ class PackingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"none, NONE", "xz -1 -T2, XZ"})
+    @CsvSource({"none, NONE", "xz -1 -T2, XZ", "xz -9 -T1, XZ"})
     void writesTheNamedFormat(String algorithm, Compression format) throws IOException {
         var file = pack(algorithm);
         assertThat(Compression.of(file)).isEqualTo(format);
@@ -41,6 +44,17 @@ class PackingTest {
         assertThatThrownBy(() -> pack(algorithm))
                 .hasMessageContaining(
                         "argument \"%s\" is not supported", algorithm.split(" ", 2)[1]);
+    }
+
+    @Test
+    void refusesAFileThatNeedsTooMuchMemoryToDecompress() throws IOException {
+        var file = temporary.resolve("large-dictionary.tar.xz");
+        HostPipe.run(
+                List.of("xz", "-c", "-T1", "--lzma2=dict=256MiB,mf=hc3", pack("none").toString()),
+                file);
+
+        assertThatThrownBy(() -> TarCheck.here(file, Compression.XZ))
+                .hasMessageContaining("Memory usage limit");
     }
 
     private Path pack(String algorithm) throws IOException {
