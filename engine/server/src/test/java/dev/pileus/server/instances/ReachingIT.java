@@ -210,7 +210,6 @@ class ReachingIT {
         assertThat(secret).hasContent("the host's own");
     }
 
-    /// pylxd sends all of its input as one message, and Ansible the body `null` with every GET.
     @Test
     void takesInputOfAnyLengthInOneMessage() {
         var client = server.member.friend();
@@ -233,7 +232,7 @@ class ReachingIT {
         sockets.getFirst().sendBinary(ByteBuffer.allocate(3_000_000), true).join();
         sockets.getFirst().sendClose(WebSocket.NORMAL_CLOSURE, "").join();
 
-        var ended = client.ask("GET", path + "/wait", "null").metadata();
+        var ended = client.get(path + "/wait").metadata();
         assertThat(ended.path("status").stringValue()).isEqualTo("Success");
         assertThat(exec("busybox", "wc", "-c", "/tmp/big").output()).startsWith("3000000 ");
         sockets.forEach(WebSocket::abort);
