@@ -191,15 +191,7 @@ public final class TarCheck {
                 read(stream);
             }
         } else {
-            try (var tool =
-                    HostPipe.from(file, compression.unpacker(), ArchiveSandbox.reading(file))) {
-                read(tool.output());
-                try {
-                    tool.requireSuccess(400);
-                } catch (ApiException e) {
-                    throw new IOException(e.text(), e);
-                }
-            }
+            Decompressor.read(file, compression, this::read);
         }
     }
 
