@@ -4,7 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.NewBackup;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Database;
-import dev.pileus.domain.caller.CompressionLimits;
+import dev.pileus.domain.caller.internal.CompressionLimits;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.Restrictions;

@@ -1,6 +1,7 @@
-package dev.pileus.domain.caller;
+package dev.pileus.domain.caller.internal;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.caller.Caller;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,10 @@
-package dev.pileus.domain.caller;
+package dev.pileus.domain.caller.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.domain.caller.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
