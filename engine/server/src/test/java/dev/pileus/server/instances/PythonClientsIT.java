@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.PileusCluster;
-import dev.pileus.testkit.PythonClients;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.StockClients;
@@ -13,8 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RealPileus
 @RealContainers
 @StockClients
-@ExtendWith(PythonClients.class)
+@EnabledIf(
+        value = "isInstalledOrRequired",
+        disabledReason = "No pylxd or no Ansible: apt-get install python3-pylxd ansible")
 class PythonClientsIT {
     private static final Path SCRIPTS = Path.of("src/test/clients").toAbsolutePath();
 
@@ -39,7 +41,7 @@ class PythonClientsIT {
     @ValueSource(strings = {"m1", "m2"})
     void pylxdManagesAContainer(String member) {
         run(
-                PythonClients.PYTHON,
+                "/usr/bin/python3",
                 script("pylxd_scenario.py"),
                 cluster.socket("m1").toString(),
                 member);
@@ -67,6 +69,13 @@ class PythonClientsIT {
                 "--extra-vars=url=" + url);
 
         assertThat(cluster.client("list", "-f", "csv")).isEmpty();
+    }
+
+    static boolean isInstalledOrRequired() {
+        return "true".equals(System.getenv("CI"))
+                || Stream.of("pylxd", "ansible_collections/community/general")
+                        .map(Path.of("/usr/lib/python3/dist-packages")::resolve)
+                        .allMatch(Files::isDirectory);
     }
 
     private static String script(String name) {
