@@ -206,6 +206,17 @@ public final class PoolVolume {
         driver.expectRename(name);
     }
 
+    /// Throws 400 if this mounted volume cannot be idmapped into an unprivileged container.
+    public void requireIdmap(boolean readOnly) {
+        driver.idmapObstacle(readOnly)
+                .ifPresent(why -> {
+                    throw new ApiException(
+                            400,
+                            "In storage pool \"%s\", only instances with security.privileged=true can use volumes: %s"
+                                    .formatted(pool(), why));
+                });
+    }
+
     /// Revokes other members' access; see [VolumeDriver#fence(VolumeName, Runnable)].
     public void fence(Runnable confirm) {
         driver.fence(name, confirm);

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The volumes of one storage pool, as this member's host sees them. `VolumeDriverContract` tests
@@ -104,6 +105,12 @@ public interface VolumeDriver {
     /// Announces a [#rename], so that the driver can begin in the background the writes that the
     /// rename would wait for. Has no other effect, and never fails.
     default void expectRename(VolumeName volume) {}
+
+    /// Returns why a mounted volume cannot be idmapped into an unprivileged container; empty if no
+    /// reason is known.
+    default Optional<String> idmapObstacle(boolean readOnly) {
+        return Optional.empty();
+    }
 
     /// Permanently revokes the access of any other member that has a volume of a shared pool
     /// mounted. Does nothing if there is none, or if the volume does not exist. The fenced member

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -17,6 +18,8 @@ public final class FakeSharedPool {
 
     /// Runs between the confirmation of a fence and its effect, and may throw.
     public volatile Runnable whileBlocklisting = () -> {};
+
+    public volatile Optional<String> idmapObstacle = Optional.empty();
 
     private final Path folder;
     private final Set<PoolFeature> features;
@@ -71,6 +74,11 @@ public final class FakeSharedPool {
             if (!features.contains(PoolFeature.MULTI_MOUNT) && !writers(volume).isEmpty()) {
                 throw new ApiException(500, volume.name() + " is mounted on " + writers(volume));
             }
+        }
+
+        @Override
+        public Optional<String> idmapObstacle(boolean readOnly) {
+            return idmapObstacle;
         }
 
         @Override

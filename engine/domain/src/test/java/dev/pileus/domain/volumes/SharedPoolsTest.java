@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -282,6 +283,16 @@ class SharedPoolsTest {
         m1.upkeep.run();
 
         assertThat(orphans).noneMatch(PoolVolume::exists);
+    }
+
+    @Test
+    void saysWhyAnUnprivilegedContainerCannotUseAVolume() {
+        cluster.fs.idmapObstacle = Optional.of("Ceph is too old");
+        m1.createVolume("fs", "data");
+        m1.create("c1", "local", "fs/data");
+
+        assertThat(m1.change("c1", "start"))
+                .contains("security.privileged=true", "Ceph is too old");
     }
 
     private StoredVolume data() {

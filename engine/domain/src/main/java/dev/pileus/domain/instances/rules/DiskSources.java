@@ -45,7 +45,17 @@ public final class DiskSources {
     /// source is missing and not required.
     public Optional<ContainerSpec.Mount> mount(
             StoredInstance instance, String device, Map<String, String> keys) {
-        return resolve(instance, device, keys, mounter);
+        return resolve(
+                instance,
+                device,
+                keys,
+                volume -> {
+                    var path = mounter.apply(volume);
+                    if (!instance.flag("security.privileged")) {
+                        volume.requireIdmap(isOn(keys, "readonly"));
+                    }
+                    return path;
+                });
     }
 
     /// Checks that the source of a required non-root disk is on this member, and mounts nothing.

@@ -7,11 +7,14 @@ import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.storage.MountedVolumes;
+import dev.pileus.runtime.storage.ceph.CephClient;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -170,6 +173,18 @@ final class CephFsVolumes extends MountedVolumes {
     public void unmount(VolumeName volume) {
         // Does nothing: the pool's one mount shows all volumes, and CephFS keeps the members' views
         // coherent.
+    }
+
+    @Override
+    public Optional<String> idmapObstacle(boolean readOnly) {
+        return new CephFsIdmap(
+                        HostFiles.ofThisHost(),
+                        () ->
+                                pool.mount()
+                                        .client()
+                                        .query(CephClient.CEPH, "mds", "versions")
+                                        .propertyNames())
+                .obstacle(readOnly);
     }
 
     @Override
