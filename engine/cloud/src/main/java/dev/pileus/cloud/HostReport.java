@@ -2,6 +2,7 @@ package dev.pileus.cloud;
 
 import dev.pileus.api.Product;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The inventory of a server before a cluster is set up on it: hardware, daemon, disks, interfaces
@@ -79,6 +80,8 @@ public record HostReport(
     /// @param unpartitioned whether it is known to have neither partitions nor a partition table;
     ///   false for a claimed or unusable disk, and if the server does not report it
     /// @param reason what it holds, or why it cannot be used; empty if it is free
+    /// @param attributes further fields, named and spelled as in LXD's `/1.0/resources`; none if
+    ///   the server runs an older Pileus
     public record Disk(
             String path,
             List<String> links,
@@ -88,9 +91,30 @@ public record HostReport(
             String identity,
             boolean unpartitioned,
             State state,
-            Optional<Notice> reason) {
+            Optional<Notice> reason,
+            Map<String, String> attributes) {
         public Disk {
             links = List.copyOf(links);
+            attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
+        }
+
+        /// Creates a disk without attributes.
+        public Disk(
+                String path,
+                List<String> links,
+                String model,
+                String type,
+                long size,
+                String identity,
+                boolean unpartitioned,
+                State state,
+                Optional<Notice> reason) {
+            this(path, links, model, type, size, identity, unpartitioned, state, reason, Map.of());
+        }
+
+        public Disk withAttributes(Map<String, String> other) {
+            return new Disk(
+                    path, links, model, type, size, identity, unpartitioned, state, reason, other);
         }
 
         /// Whether a disk may be chosen for a storage pool or a Ceph OSD.

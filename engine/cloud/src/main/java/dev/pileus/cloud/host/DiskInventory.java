@@ -36,7 +36,9 @@ final class DiskInventory {
                 .filter(disk ->
                         !(disk.device().isLoop() && disk.device().isMounted())
                                 || claims.stream().anyMatch(claim -> claim.isOf(disk)))
-                .map(disk -> describe(disk, claims))
+                .map(disk ->
+                        describe(disk, claims)
+                                .withAttributes(new DiskAttributes(disk, files).read()))
                 .toList();
     }
 

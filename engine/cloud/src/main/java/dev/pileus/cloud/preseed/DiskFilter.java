@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
 /// Chooses disks by an expression such as `size > 100GiB && type == nvme`. Ambiguous expressions
 /// are refused, since a wrong reading erases a disk.
@@ -21,6 +24,22 @@ import java.util.regex.PatternSyntaxException;
 /// @param wipe whether it also chooses disks that hold data
 public record DiskFilter(String find, Predicate<Disk> test, int min, int max, boolean wipe) {
     private static final List<String> TYPES = List.of("nvme", "ssd", "hdd", "loop");
+    private static final List<String> BUSES =
+            List.of("sata", "scsi", "usb", "virtio", "mmc", "xen", "cdrom");
+    private static final List<String> TEXTS =
+            List.of(
+                    "device",
+                    "device_id",
+                    "device_path",
+                    "wwn",
+                    "serial",
+                    "firmware_version",
+                    "pci_address",
+                    "usb_address");
+    private static final List<String> NUMBERS = List.of("block_size", "numa_node", "rpm");
+    private static final List<String> FLAGS = List.of("removable", "read_only", "mounted");
+    private static final List<String> TRUE = List.of("true", "t", "1");
+    private static final List<String> FALSE = List.of("false", "f", "0");
     private static final Pattern CLAUSE =
             Pattern.compile(
                     """
@@ -59,32 +78,68 @@ public record DiskFilter(String find, Predicate<Disk> test, int min, int max, bo
     }
 
     private static Predicate<Disk> clause(String field, String operator, String value, int line) {
+        var word = value.toLowerCase(Locale.ROOT);
+        Function<Disk, String> attribute = disk -> attribute(disk, field);
         return switch (field) {
-            case "size" -> size(operator, value, line);
+            case "size" ->
+                    number(
+                            Disk::size,
+                            operator,
+                            Sizes.parsePreseed(value)
+                                    .orElseThrow(
+                                            () -> CloudException.of("preseed.size", line, value)));
             case "type" -> {
-                if (!TYPES.contains(value.toLowerCase(Locale.ROOT))) {
+                if (!TYPES.contains(word) && !BUSES.contains(word)) {
                     throw CloudException.of(
-                            "preseed.choice", line, "type", String.join(", ", TYPES));
+                            "preseed.choice", line, field, names(List.of(TYPES, BUSES)));
                 }
-                yield text(Disk::type, operator, value, line);
+                yield text(TYPES.contains(word) ? Disk::type : attribute, operator, value, line);
             }
             case "model" -> text(Disk::model, operator, value, line);
             case "id" -> text(disk -> disk.path().replaceFirst(".*/", ""), operator, value, line);
-            default -> throw CloudException.of("preseed.filter.field", line, field);
+            case String _ when TEXTS.contains(field) -> text(attribute, operator, value, line);
+            case String _ when NUMBERS.contains(field) -> {
+                if (!value.matches("\\d{1,18}")) {
+                    throw CloudException.of("preseed.filter.number", line, field, value);
+                }
+                yield number(
+                        disk -> Long.parseLong(attribute.apply(disk)),
+                        operator,
+                        Long.parseLong(value));
+            }
+            case String _ when FLAGS.contains(field) -> {
+                if (!TRUE.contains(word) && !FALSE.contains(word)) {
+                    throw CloudException.of("preseed.choice", line, field, "true, false");
+                }
+                yield text(attribute, operator, String.valueOf(TRUE.contains(word)), line);
+            }
+            default ->
+                    throw CloudException.of(
+                            "preseed.filter.field",
+                            line,
+                            field,
+                            names(List.of(TEXTS, NUMBERS, FLAGS)));
         };
     }
 
-    private static Predicate<Disk> size(String operator, String value, int line) {
-        long bytes =
-                Sizes.parsePreseed(value)
-                        .orElseThrow(() -> CloudException.of("preseed.size", line, value));
+    private static String names(List<List<String>> groups) {
+        return groups.stream().flatMap(List::stream).collect(Collectors.joining(", "));
+    }
+
+    /// Throws if the server does not report the field: `serial != X` would otherwise match disk X.
+    private static String attribute(Disk disk, String field) {
+        return Optional.ofNullable(disk.attributes().get(field))
+                .orElseThrow(() -> CloudException.of("preseed.filter.unreported", field));
+    }
+
+    private static Predicate<Disk> number(ToLongFunction<Disk> field, String operator, long value) {
         return switch (operator) {
-            case "==" -> disk -> disk.size() == bytes;
-            case "!=" -> disk -> disk.size() != bytes;
-            case "<" -> disk -> disk.size() < bytes;
-            case "<=" -> disk -> disk.size() <= bytes;
-            case ">" -> disk -> disk.size() > bytes;
-            default -> disk -> disk.size() >= bytes;
+            case "==" -> disk -> field.applyAsLong(disk) == value;
+            case "!=" -> disk -> field.applyAsLong(disk) != value;
+            case "<" -> disk -> field.applyAsLong(disk) < value;
+            case "<=" -> disk -> field.applyAsLong(disk) <= value;
+            case ">" -> disk -> field.applyAsLong(disk) > value;
+            default -> disk -> field.applyAsLong(disk) >= value;
         };
     }
 
@@ -102,10 +157,15 @@ public record DiskFilter(String find, Predicate<Disk> test, int min, int max, bo
         }
         try {
             var pattern = Pattern.compile(value.replace("%", ".*"), Pattern.CASE_INSENSITIVE);
+            // As in MicroCloud, "^Acme" matches a beginning, and "900$" an end.
+            var matches =
+                    value.startsWith("^") || value.endsWith("$")
+                            ? pattern.asPredicate()
+                            : pattern.asMatchPredicate();
             Predicate<Disk> equal =
                     disk ->
                             field.apply(disk).equalsIgnoreCase(value)
-                                    || pattern.matcher(field.apply(disk)).matches();
+                                    || matches.test(field.apply(disk));
             return operator.equals("==") ? equal : equal.negate();
         } catch (PatternSyntaxException malformed) {
             throw CloudException.of("preseed.filter.pattern", line, value);

@@ -1,5 +1,6 @@
 package dev.pileus.cloud.preseed;
 
+import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.HostReport;
@@ -190,7 +191,7 @@ final class PreseedDisks {
         private List<DiskChoice> take(DiskFilter filter, List<DiskChoice> earlier, int limit) {
             var disks =
                     host.disks().stream()
-                            .filter(disk -> !taken.contains(disk) && filter.test().test(disk))
+                            .filter(disk -> !taken.contains(disk) && isMatch(disk, filter))
                             .sorted(
                                     Comparator.comparing(
                                             disk -> !(resumes && among(earlier, disk).isPresent())))
@@ -200,6 +201,14 @@ final class PreseedDisks {
             taken.addAll(disks);
             matches.merge(filter, disks.size(), Integer::sum);
             return disks.stream().map(disk -> choice(disk, filter.wipe())).toList();
+        }
+
+        private boolean isMatch(Disk disk, DiskFilter filter) {
+            try {
+                return filter.test().test(disk);
+            } catch (CloudException e) {
+                throw new CloudException(e.notice().about(host.name()), e);
+            }
         }
 
         private boolean isOffered(Disk disk, DiskFilter filter, List<DiskChoice> earlier) {

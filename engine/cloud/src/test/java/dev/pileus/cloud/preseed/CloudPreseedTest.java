@@ -14,6 +14,7 @@ import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.preseed.CloudPreseed.NamedDisk;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,9 +87,11 @@ class CloudPreseedTest {
                     storage: {ceph: [{find: size > big}]}             ~ not a usable size
                     storage: {ceph: [{find: model == Acme Fast}]}     ~ cannot be read
                     storage: {ceph: [{find: model != Acme*}]}         ~ Use % for any text
-                    storage: {ceph: [{find: type != sata}]}           ~ nvme, ssd, hdd, loop
+                    storage: {ceph: [{find: type != sada}]}           ~ nvme, ssd, hdd, loop
                     storage: {ceph: [{find: type > hdd}]}             ~ only a size
-                    storage: {ceph: [{find: rpm == 0}]}               ~ not "rpm"
+                    storage: {ceph: [{find: rmp == 0}]}               ~ not "rmp"
+                    storage: {ceph: [{find: rpm == 7k}]}              ~ whole number
+                    storage: {ceph: [{find: removable != no}]}        ~ true, false
                     storage: {ceph: [{find: id == a || id == b && size > 1}]} ~ both && and ||
                     """)
     void refusesWithTheLineAndTheReason(String line, String reason) {
@@ -112,9 +115,30 @@ class CloudPreseedTest {
                     model == 'acme %'             ~ true
                     model == "Acme"               ~ false
                     model != 'Acme Fast 900'      ~ false
+                    model != ^Acme                ~ false
+                    model == 900$                 ~ true
+                    type == scsi                  ~ true
+                    type == sata                  ~ false
+                    block_size >= 4096            ~ true
+                    block_size == 512             ~ false
+                    device_id == %example-large   ~ true
+                    removable == 0                ~ true
                     """)
     void comparesDisks(String find, boolean matches) {
-        assertThat(DiskFilter.parse(find, 1).test(free("sdb", "nvme", 100))).isEqualTo(matches);
+        var disk =
+                free("sdb", "nvme", 100)
+                        .withAttributes(
+                                Map.of(
+                                        "type",
+                                        "scsi",
+                                        "block_size",
+                                        "4096",
+                                        "device_id",
+                                        "scsi-example-large",
+                                        "removable",
+                                        "false"));
+
+        assertThat(DiskFilter.parse(find, 1).test(disk)).isEqualTo(matches);
     }
 
     @Test

@@ -6,7 +6,9 @@ import static dev.pileus.cloud.preseed.PreseedSamples.host;
 import static dev.pileus.cloud.preseed.PreseedSamples.partitioned;
 import static dev.pileus.cloud.preseed.PreseedSamples.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.api.Json;
 import dev.pileus.cloud.CloudSpec.Member;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.HostReport.Disk;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class PreseedDisksTest {
     private static final Disk FREE = free("sdb", "ssd", 100);
@@ -177,6 +180,16 @@ class PreseedDisksTest {
                 LARGE);
 
         assertThat(keys()).containsExactly("preseed.filter.unused", "preseed.filter.unused");
+    }
+
+    @Test
+    void refusesAFieldThatAnOlderServerDoesNotReport() {
+        ObjectNode sent = Json.mapper().valueToTree(FREE);
+        sent.remove("attributes");
+        var old = Json.mapper().treeToValue(sent, Disk.class);
+
+        assertThatThrownBy(() -> filtered("ceph: [{find: serial != KEEP}]", old))
+                .hasMessageStartingWith("a: Its Pileus is too old");
     }
 
     private Member named(String osds, Disk... disks) {
