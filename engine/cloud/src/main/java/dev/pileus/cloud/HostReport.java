@@ -112,6 +112,20 @@ public record HostReport(
             this(path, links, model, type, size, identity, unpartitioned, state, reason, Map.of());
         }
 
+        public Disk withReason(Optional<Notice> other) {
+            return new Disk(
+                    path,
+                    links,
+                    model,
+                    type,
+                    size,
+                    identity,
+                    unpartitioned,
+                    state,
+                    other,
+                    attributes);
+        }
+
         public Disk withAttributes(Map<String, String> other) {
             return new Disk(
                     path, links, model, type, size, identity, unpartitioned, state, reason, other);

@@ -4,7 +4,6 @@ import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.CloudSpec.Network.Kind;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.HostReport;
-import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.plan.CloudPlan;
 import dev.pileus.cloud.plan.CloudProposal;
@@ -214,11 +213,9 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
     /// free disk, Ceph takes it from the local pool.
     private CloudSpec.Member withFreeDisksForCeph(CloudSpec.Member member) {
         var free =
-                report(member.name()).map(HostReport::disks).orElse(List.of()).stream()
-                        .filter(disk ->
-                                disk.state() == Disk.State.FREE && !disk.type().equals("loop"))
-                        .map(disk -> DiskChoice.of(disk, false))
-                        .toList();
+                report(member.name())
+                        .map(report -> CloudProposal.freeDisks(survey, report))
+                        .orElse(List.of());
         var spare =
                 free.stream()
                         .filter(disk ->

@@ -202,7 +202,12 @@ public record DiskUses(CloudChoices choices, String server) {
                 local.or(
                         () -> member().osds().stream().filter(one -> names(one, disk)).findFirst());
         var use = choice.isEmpty() ? Use.NONE : local.isPresent() ? Use.LOCAL : Use.CEPH;
-        return new Row(disk, use, choice.filter(DiskChoice::wipe).isPresent(), offered(disk, use));
+        var reason = disk.reason().or(() -> choices.survey().sharing(server, disk));
+        return new Row(
+                disk.withReason(reason),
+                use,
+                choice.filter(DiskChoice::wipe).isPresent(),
+                offered(disk, use));
     }
 
     private Set<Use> offered(Disk disk, Use present) {

@@ -140,6 +140,17 @@ class CloudChoicesTest {
         }
     }
 
+    @Test
+    void givesCephNoDiskThatTwoServersSee() {
+        first.attachSharedDisk("/dev/sdx");
+        second.attachSharedDisk("/dev/sdx");
+
+        var row = new DiskUses(proposed().withCeph(false).withCeph(true), "b").rows().getLast();
+
+        assertThat(row.use()).isEqualTo(Use.NONE);
+        assertThat(row.reason()).isPresent();
+    }
+
     private CloudChoices proposed() {
         return CloudChoices.proposed(lan.survey(), "id");
     }

@@ -64,6 +64,13 @@ public final class FakeServer implements CloudHost, HostSetup {
                 Optional.of(Notice.warning("host.disk.partitions", 2)));
     }
 
+    /// Adds a blank disk that is the same one on every server.
+    public void attachSharedDisk(String path) {
+        put(path, 4096, Disk.State.FREE, Optional.empty());
+        disks.computeIfPresent(
+                path, (_, disk) -> disk.withAttributes(Map.of("wwn", "naa.600a098038303053")));
+    }
+
     public void run(String other) {
         version = other;
     }

@@ -126,7 +126,8 @@ public final class CloudProposal {
                         .flatMap(server ->
                                 server
                                         .report()
-                                        .map(report -> member(server.address(), report, spec))
+                                        .map(report ->
+                                                member(survey, server.address(), report, spec))
                                         .stream())
                         .toList();
         return spec.withMembers(members);
@@ -134,7 +135,9 @@ public final class CloudProposal {
 
     private static CloudSpec newCluster(Survey survey, String id) {
         long withDisks =
-                survey.reports().stream().filter(report -> !freeDisks(report).isEmpty()).count();
+                survey.reports().stream()
+                        .filter(report -> !freeDisks(survey, report).isEmpty())
+                        .count();
         var ceph =
                 Optional.of(defaultCeph(survey))
                         .filter(_ ->
@@ -156,8 +159,9 @@ public final class CloudProposal {
 
     /// Gives the smallest free disk to the local pool, unless Ceph needs it, and the others to
     /// Ceph.
-    private static CloudSpec.Member member(String address, HostReport report, CloudSpec spec) {
-        var free = freeDisks(report);
+    private static CloudSpec.Member member(
+            Survey survey, String address, HostReport report, CloudSpec spec) {
+        var free = freeDisks(survey, report);
         boolean takesDisk = !spec.localDriver().isEmpty() && !spec.localDriver().equals("dir");
         int local = takesDisk && free.size() > (spec.ceph().isPresent() ? 1 : 0) ? 1 : 0;
         var uplink =
@@ -174,10 +178,12 @@ public final class CloudProposal {
                 uplink.orElse(""));
     }
 
-    private static List<DiskChoice> freeDisks(HostReport report) {
+    /// Returns the disks of a server that may be proposed, the smallest first.
+    public static List<DiskChoice> freeDisks(Survey survey, HostReport report) {
         return report.disks().stream()
                 .filter(disk ->
                         disk.state() == HostReport.Disk.State.FREE && !disk.type().equals("loop"))
+                .filter(disk -> survey.sharing(report.name(), disk).isEmpty())
                 .sorted(Comparator.comparingLong(HostReport.Disk::size))
                 .map(disk -> DiskChoice.of(disk, false))
                 .toList();

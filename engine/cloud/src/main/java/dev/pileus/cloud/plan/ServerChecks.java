@@ -30,8 +30,11 @@ final class ServerChecks {
 
     private final List<ServerProbe> servers;
     private final Optional<ClusterFacts> cluster;
+    private final SharedDisks sharedDisks;
 
-    ServerChecks(List<ServerProbe> servers, Optional<ClusterFacts> cluster) {
+    ServerChecks(
+            List<ServerProbe> servers, Optional<ClusterFacts> cluster, SharedDisks sharedDisks) {
+        this.sharedDisks = sharedDisks;
         this.servers = servers;
         this.cluster = cluster;
     }
@@ -47,6 +50,9 @@ final class ServerChecks {
                     otherSetup(report).ifPresent(found::add);
                     clock(server).ifPresent(found::add);
                     found.addAll(connections(server));
+                    for (var disk : report.disks()) {
+                        sharedDisks.warning(report.name(), disk).ifPresent(found::add);
+                    }
                 });
         server.daemon()
                 .ifPresent(daemon -> {

@@ -52,6 +52,12 @@ final class SpecRules {
                 .report()
                 .ifPresent(report -> {
                     own.addAll(DiskRules.obstacles(spec, member, report));
+                    for (var choice : member.disks()) {
+                        DiskRules.find(report, choice)
+                                .flatMap(disk ->
+                                        survey.sharedDisks().obstacle(spec, member.name(), disk))
+                                .ifPresent(own::add);
+                    }
                     if (LanSubnets.around(member.address(), report).isEmpty()) {
                         own.add(Notice.error("plan.address", member.address()));
                     }

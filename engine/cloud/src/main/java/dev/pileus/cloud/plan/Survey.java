@@ -8,6 +8,7 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.ClusterFacts;
 import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.Notice;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ public final class Survey {
     private final Optional<Target> target;
     private final Map<String, ClusterFacts> begun;
     private final List<SurveyedServer> servers;
+    private final SharedDisks sharedDisks;
 
     /// The cluster to which servers are added.
     ///
@@ -37,12 +39,17 @@ public final class Survey {
     /// Creates a survey by checking the probed servers against each other.
     ///
     /// @param begun the clusters of unfinished set-ups, by fingerprint
+    /// @param sharedDisks of all inspected servers, since one that is left out may use a disk
     private Survey(
-            List<ServerProbe> probes, Optional<Target> target, Map<String, ClusterFacts> begun) {
+            List<ServerProbe> probes,
+            Optional<Target> target,
+            Map<String, ClusterFacts> begun,
+            SharedDisks sharedDisks) {
+        this.sharedDisks = sharedDisks;
         this.probes = probes;
         this.target = target;
         this.begun = begun;
-        var checks = new ServerChecks(probes, existing());
+        var checks = new ServerChecks(probes, existing(), sharedDisks);
         servers =
                 probes.stream()
                         .map(one ->
@@ -72,7 +79,8 @@ public final class Survey {
                         .limit(PROBED_MEMBERS)
                         .toList();
         var probes = ServerProbe.take(found, members, time);
-        return new Survey(probes, target, begunClusters(probes));
+        var reports = probes.stream().flatMap(one -> one.report().stream()).toList();
+        return new Survey(probes, target, begunClusters(probes), new SharedDisks(reports));
     }
 
     /// Returns the servers in the order in which they were given.
@@ -88,7 +96,10 @@ public final class Survey {
     /// not block.
     public Survey only(Set<String> names) {
         return new Survey(
-                probes.stream().filter(one -> names.contains(one.name())).toList(), target, begun);
+                probes.stream().filter(one -> names.contains(one.name())).toList(),
+                target,
+                begun,
+                sharedDisks);
     }
 
     /// Returns the cluster to which the servers would be added; empty for a new cluster.
@@ -112,6 +123,15 @@ public final class Survey {
             spec = spec.withCurrentPaths(report.name(), report.disks());
         }
         return spec;
+    }
+
+    /// Returns a warning if a server's disk also appears on another server or under another name.
+    public Optional<Notice> sharing(String server, HostReport.Disk disk) {
+        return sharedDisks.warning(server, disk);
+    }
+
+    SharedDisks sharedDisks() {
+        return sharedDisks;
     }
 
     Optional<Target> target() {
