@@ -201,6 +201,31 @@ class CloudWizardIT {
         window.photograph("cloud-review-50");
     }
 
+    @Test
+    void explainsASharedDiskAndALimitedFileSystem() {
+        for (var name : List.of("srv-a", "srv-b", "srv-c")) {
+            lan.join(
+                    name,
+                    server -> {
+                        server.attachSharedDisk("/dev/sdd");
+                        server.lack(
+                                HostReport.Feature.CEPHFS_IDMAP,
+                                Notice.warning("host.cephfs.old", "Linux 6.1.0"));
+                    });
+        }
+        wizard.awaitServers("srv-a", "srv-b", "srv-c");
+        wizard.next();
+
+        window.awaitSaid("too old here: Linux 6.1.0");
+        window.awaitSaid("same disk as srv-b:/dev/sdd, srv-c:/dev/sdd");
+        assertThat(wizard.isSelected("#cloud-cephfs")).isFalse();
+        window.photograph("cloud-limits");
+
+        wizard.use("srv-a", "/dev/sdd", Use.CEPH);
+        wizard.use("srv-b", "/dev/sdd", Use.CEPH);
+        window.awaitSaid("Choose it only once.");
+    }
+
     private void joinThree() {
         List.of("srv-a", "srv-b", "srv-c").forEach(lan::join);
         wizard.awaitServers("srv-a", "srv-b", "srv-c");

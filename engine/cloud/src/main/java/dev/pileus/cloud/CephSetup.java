@@ -47,6 +47,12 @@ public interface CephSetup {
             monitors = List.copyOf(monitors);
         }
 
+        /// Returns whether a Ceph key has the type `aes256k`. A key begins with its type as two
+        /// bytes in little-endian order, here 2.
+        public static boolean isAes256k(String base64) {
+            return base64.strip().matches("Ag[A-D].*");
+        }
+
         @Override
         public String toString() {
             return "CephAccess[" + fsid + "]";

@@ -43,6 +43,11 @@ public record HostReport(
                 .orElseGet(() -> Optional.of(Notice.error("plan.feature.unknown", feature)));
     }
 
+    /// Returns whether the server has examined a feature; an older Pileus knows fewer.
+    public boolean reports(String feature) {
+        return features.stream().anyMatch(one -> one.name().equals(feature));
+    }
+
     /// Returns the disk that a path names, directly or as a link.
     public Optional<Disk> disk(String path) {
         return disks.stream()
@@ -169,6 +174,18 @@ public record HostReport(
         public static final String FAN = "fan";
         public static final String BRIDGE = "bridge";
         public static final String MACVLAN = "macvlan";
+
+        /// Unprivileged containers can start on ZFS.
+        public static final String ZFS_IDMAP = "zfs-idmap";
+
+        /// Unprivileged containers can use volumes on CephFS.
+        public static final String CEPHFS_IDMAP = "cephfs-idmap";
+
+        /// Ceph's programs create keys of the type `aes`, which every client can use.
+        public static final String CREATES_AES_KEYS = "creates-aes-keys";
+
+        /// Ceph's programs and the kernel can use keys of the type `aes256k`.
+        public static final String USES_AES256K_KEYS = "uses-aes256k-keys";
 
         /// The drivers of the local pool, the preferred one first.
         public static final List<String> LOCAL_DRIVERS = List.of("zfs", "btrfs", "lvm", "dir");

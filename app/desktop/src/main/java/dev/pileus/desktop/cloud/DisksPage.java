@@ -144,7 +144,9 @@ final class DisksPage {
                         seconds -> change(before -> before.withHealing(seconds)));
         var title = Widgets.label(messages.text("cloud.disks.healing"), "cell-text");
         title.setLabelFor(healing);
-        return new VBox(8, cephfs, notes(obstacles), row(8, title, healing));
+        var remarks =
+                obstacles.isEmpty() ? choices.get().cephfsLimit().stream().toList() : obstacles;
+        return new VBox(8, cephfs, notes(remarks), row(8, title, healing));
     }
 
     private Node notes(List<Remark> remarks) {

@@ -123,6 +123,12 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
                 .map(why -> new Remark(Tone.CAUTION, why));
     }
 
+    /// Returns why only privileged containers could use CephFS; empty if all can.
+    public Optional<Remark> cephfsLimit() {
+        return reasons(CloudProposal.cephfsLimits(survey))
+                .map(why -> new Remark(Tone.CAUTION, why));
+    }
+
     /// Returns why a kind of network is not offered; empty if it is.
     public Optional<Phrase> networkObstacle(Kind kind) {
         return reasons(CloudProposal.networkObstacles(survey, kind));

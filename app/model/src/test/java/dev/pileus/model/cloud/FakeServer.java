@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
@@ -37,7 +36,7 @@ public final class FakeServer implements CloudHost, HostSetup {
     private final FakeLan lan;
     private final String name;
     private final Map<String, Disk> disks = new ConcurrentSkipListMap<>();
-    private final Set<String> lacking = ConcurrentHashMap.newKeySet();
+    private final Map<String, Notice> lacking = new ConcurrentHashMap<>();
     private volatile String version = "7.0";
     private volatile boolean firewalled;
     private volatile Optional<CloudSpec> unfinished = Optional.empty();
@@ -76,7 +75,11 @@ public final class FakeServer implements CloudHost, HostSetup {
     }
 
     public void lack(String feature) {
-        lacking.add(feature);
+        lack(feature, Notice.error("host.needs.packages", feature, "apt install " + feature));
+    }
+
+    public void lack(String feature, Notice why) {
+        lacking.put(feature, why);
     }
 
     /// Keeps the server from reaching any other.
@@ -92,18 +95,12 @@ public final class FakeServer implements CloudHost, HostSetup {
                                 Stream.of(
                                         Feature.CEPH,
                                         Feature.CEPHFS,
+                                        Feature.CEPHFS_IDMAP,
+                                        Feature.USES_AES256K_KEYS,
                                         Feature.FAN,
                                         Feature.BRIDGE,
                                         Feature.MACVLAN))
-                        .map(one ->
-                                new Feature(
-                                        one,
-                                        Optional.of(
-                                                        Notice.error(
-                                                                "host.needs.packages",
-                                                                one,
-                                                                "apt install " + one))
-                                                .filter(_ -> lacking.contains(one))))
+                        .map(one -> new Feature(one, Optional.ofNullable(lacking.get(one))))
                         .toList();
         var nics =
                 List.of(

@@ -18,6 +18,10 @@ final class SurveyReport {
         survey.servers().forEach(server -> show(server, report));
         unavailable("Ceph", CloudProposal.cephObstacles(survey), report);
         if (survey.existing().isEmpty()) {
+            unavailable(
+                    "CephFS for unprivileged containers",
+                    CloudProposal.cephfsLimits(survey),
+                    report);
             for (var kind : CloudSpec.Network.Kind.values()) {
                 unavailable(
                         "The network type " + kind.name().toLowerCase(Locale.ROOT),

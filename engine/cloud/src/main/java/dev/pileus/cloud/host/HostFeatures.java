@@ -75,18 +75,29 @@ final class HostFeatures {
     /// @param ownsCeph whether Ceph's files, if there are any, are those of the unfinished set-up
     List<Feature> report(boolean ownsCeph) {
         var cephHost = cephHost(ownsCeph);
-        return List.of(
-                new Feature("zfs", zfs()),
-                new Feature("btrfs", driver("btrfs", KernelModule.BTRFS, "btrfs", "mkfs.btrfs")),
-                new Feature(
-                        "lvm",
-                        driver("lvm", KernelModule.DM_THIN_POOL, "lvm", "thin_check", "mkfs.ext4")),
-                new Feature("dir", offered("dir")),
-                new Feature(Feature.BRIDGE, bridge()),
-                new Feature(Feature.MACVLAN, module(KernelModule.MACVLAN)),
-                new Feature(Feature.FAN, fan()),
-                new Feature(Feature.CEPH, cephHost.or(this::rbd)),
-                new Feature(Feature.CEPHFS, cephHost.or(this::cephfs)));
+        var installed =
+                List.of(
+                        new Feature("zfs", zfs()),
+                        new Feature(
+                                "btrfs",
+                                driver("btrfs", KernelModule.BTRFS, "btrfs", "mkfs.btrfs")),
+                        new Feature(
+                                "lvm",
+                                driver(
+                                        "lvm",
+                                        KernelModule.DM_THIN_POOL,
+                                        "lvm",
+                                        "thin_check",
+                                        "mkfs.ext4")),
+                        new Feature("dir", offered("dir")),
+                        new Feature(Feature.BRIDGE, bridge()),
+                        new Feature(Feature.MACVLAN, module(KernelModule.MACVLAN)),
+                        new Feature(Feature.FAN, fan()),
+                        new Feature(Feature.CEPH, cephHost.or(this::rbd)),
+                        new Feature(Feature.CEPHFS, cephHost.or(this::cephfs)));
+        var versions =
+                new StorageVersions(programs, files, kernel).report(product == Product.PILEUS);
+        return Stream.concat(installed.stream(), versions.stream()).toList();
     }
 
     /// Returns why ZFS pools cannot be used. Checks the programs before the kernel module, which

@@ -54,6 +54,12 @@ final class KernelModules {
                 || configuration.contains("\nCONFIG_" + module.option + "=y");
     }
 
+    /// Returns whether the Ceph client is built with the Kerberos ciphers, as it is in a kernel
+    /// with a backport of `aes256k`.
+    boolean cephUsesKerberos() {
+        return Pattern.compile("/libceph\\.ko[^\\s:]*:.*/krb5\\.ko").matcher(index).find();
+    }
+
     private static String configuration(SystemFiles files) {
         try (var file = Files.newInputStream(files.path("/proc/config.gz"));
                 var text = new GZIPInputStream(file)) {

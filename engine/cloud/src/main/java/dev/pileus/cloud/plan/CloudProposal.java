@@ -62,6 +62,7 @@ public final class CloudProposal {
     /// Returns why Ceph is not offered; empty if it is.
     public static List<Notice> cephObstacles(Survey survey) {
         var obstacles = new ArrayList<>(lacking(survey, HostReport.Feature.CEPH));
+        obstacles.addAll(new VersionRules(survey).keyObstacles());
         for (var server : survey.probes()) {
             var closed =
                     survey.probes().stream()
@@ -84,6 +85,12 @@ public final class CloudProposal {
         return obstacles;
     }
 
+    /// Returns why only privileged containers could use CephFS, which is then offered but not
+    /// proposed.
+    public static List<Notice> cephfsLimits(Survey survey) {
+        return new VersionRules(survey).cephfsLimits();
+    }
+
     /// Returns the default Ceph settings. Automatic healing is on only if all servers run the
     /// Pileus engine, since only it fences a member that it considers dead.
     public static CloudSpec.Ceph defaultCeph(Survey survey) {
@@ -92,7 +99,8 @@ public final class CloudProposal {
                         .flatMap(one -> one.daemon().stream())
                         .allMatch(daemon -> daemon.product() == Product.PILEUS);
         return new CloudSpec.Ceph(
-                lacking(survey, HostReport.Feature.CEPHFS).isEmpty(),
+                lacking(survey, HostReport.Feature.CEPHFS).isEmpty()
+                        && cephfsLimits(survey).isEmpty(),
                 subnet(survey).map(Subnet::toString).orElse(""),
                 "",
                 fences ? USUAL_HEAL_AFTER : 0);
@@ -112,8 +120,17 @@ public final class CloudProposal {
     public static List<Notice> lacking(Survey survey, String feature) {
         return survey.reports().stream()
                 .flatMap(report ->
-                        report.lacks(feature).map(why -> why.about(report.name())).stream())
+                        lacks(survey, report, feature)
+                                .map(why -> why.about(report.name()))
+                                .stream())
                 .toList();
+    }
+
+    private static Optional<Notice> lacks(Survey survey, HostReport report, String feature) {
+        var missing = report.lacks(feature);
+        return missing.isEmpty() && feature.equals("zfs")
+                ? new VersionRules(survey).zfsObstacle(report)
+                : missing;
     }
 
     private static CloudSpec fresh(Survey survey, String id) {

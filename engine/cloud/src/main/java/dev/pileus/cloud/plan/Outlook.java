@@ -63,6 +63,7 @@ final class Outlook {
             cautions.add(Notice.warning("plan.caution.subnets", NameList.some(subnets())));
         }
         spec.ceph().ifPresent(ceph -> cautions.addAll(ceph(ceph)));
+        cautions.addAll(new VersionRules(survey).cautions(spec));
         if (survey.existing().isEmpty()) {
             cautions.addAll(gaps());
         }

@@ -136,4 +136,51 @@ class HostFeaturesTest {
         machine.host().begin(FakeMachine.spec("two"));
         assertThat(lacks(Feature.CEPH)).contains("/etc/ceph/ceph.conf");
     }
+
+    @Test
+    void onlyOurEngineNeedsZfsWithIdmappedMounts() {
+        assertThat(lacks(Feature.ZFS_IDMAP)).contains("zfs-fuse");
+        machine.write("/sys/module/zfs/version", "2.2.0-1\n");
+        assertThat(lacks(Feature.ZFS_IDMAP)).isEmpty();
+        machine.write("/sys/module/zfs/version", "2.1.11-1+deb12u1\n");
+        assertThat(lacks(Feature.ZFS_IDMAP)).contains("OpenZFS 2.1.11");
+        machine.product = Product.INCUS;
+        assertThat(lacks(Feature.ZFS_IDMAP)).isEmpty();
+    }
+
+    @Test
+    void namesWhatIsTooOldForCephFs() {
+        machine.outputs.put("ceph-mds", "ceph version 16.2.15 (618f4408) pacific (stable)");
+        assertThat(lacks(Feature.CEPHFS_IDMAP)).endsWith("here: Linux 6.1.0, Ceph 16.2.15.");
+        boot("6.12.48");
+        assertThat(lacks(Feature.CEPHFS_IDMAP)).endsWith("here: Ceph 16.2.15.");
+        machine.outputs.put("ceph-mds", "ceph version 18.2.7");
+        assertThat(lacks(Feature.CEPHFS_IDMAP)).isEmpty();
+    }
+
+    @Test
+    void aKernelClientMustKnowTheCipherOfNewKeys() {
+        machine.outputs.put("ceph-authtool", "AQBzZWNyZXQ=\n");
+        assertThat(lacks(Feature.CREATES_AES_KEYS)).isEmpty();
+        assertThat(lacks(Feature.USES_AES256K_KEYS)).contains("Its Ceph is too old");
+
+        machine.outputs.put("ceph-authtool", "AgBzZWNyZXQ=\n");
+        assertThat(lacks(Feature.CREATES_AES_KEYS)).isNotEmpty();
+        assertThat(lacks(Feature.USES_AES256K_KEYS)).startsWith("Linux 6.1.0 cannot");
+
+        machine.modules("fuse");
+        assertThat(lacks(Feature.USES_AES256K_KEYS)).isEmpty();
+        machine.write(
+                "/lib/modules/6.1.0/modules.dep",
+                "kernel/rbd.ko:\nkernel/net/ceph/libceph.ko.xz: kernel/crypto/krb5/krb5.ko.xz");
+        assertThat(lacks(Feature.USES_AES256K_KEYS)).isEmpty();
+        boot("7.0.1");
+        assertThat(lacks(Feature.USES_AES256K_KEYS)).isEmpty();
+    }
+
+    private void boot(String release) {
+        machine.write("/proc/sys/kernel/osrelease", release);
+        machine.write(
+                "/lib/modules/" + release + "/modules.dep", "kernel/rbd.ko:\nkernel/ceph.ko:");
+    }
 }

@@ -3,6 +3,7 @@ package dev.pileus.cloud.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.HostReport.Nic;
 import dev.pileus.cloud.HostSetup;
 import dev.pileus.cloud.Notice;
@@ -27,12 +28,22 @@ class LinuxHostTest {
 
     @Test
     void describesAServerThatLacksNothing() {
+        machine.write("/sys/module/zfs/version", "2.3.2");
+        machine.write("/proc/sys/kernel/osrelease", "6.12.0");
+        machine.write(
+                "/lib/modules/6.12.0/modules.dep",
+                machine.files.text("/lib/modules/6.1.0/modules.dep"));
+
         var report = host.inspect();
 
         assertThat(report.name()).isEqualTo("srv-a");
         assertThat(report.memory()).isEqualTo(4 << 20);
         assertThat(report.problems()).isEmpty();
-        assertThat(report.features()).hasSize(9).allMatch(one -> one.obstacle().isEmpty());
+        // No Ceph both creates the old keys and knows the new ones.
+        assertThat(report.features())
+                .filteredOn(one -> !one.name().equals(HostReport.Feature.USES_AES256K_KEYS))
+                .hasSize(12)
+                .allMatch(one -> one.obstacle().isEmpty());
         assertThat(machine.files.exists("/var/lib/pileus")).isFalse();
     }
 

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A server of a [FakeLan]. Tests set its fields.
@@ -37,6 +36,20 @@ public final class FakeHost implements CloudHost, HostSetup {
     public final String name;
     public final String address;
     public final List<HostReport.Disk> disks = new CopyOnWriteArrayList<>();
+    public final Set<String> reported =
+            new HashSet<>(
+                    Set.of(
+                            "ceph",
+                            "cephfs",
+                            "fan",
+                            "bridge",
+                            "macvlan",
+                            "btrfs",
+                            "dir",
+                            "zfs-idmap",
+                            "cephfs-idmap",
+                            "creates-aes-keys",
+                            "uses-aes256k-keys"));
     public final Set<String> lacking = new HashSet<>();
     public final Set<Integer> closedPorts = new HashSet<>();
     public final List<String> holdings = new ArrayList<>();
@@ -105,7 +118,7 @@ public final class FakeHost implements CloudHost, HostSetup {
     public HostReport inspect() {
         reach("inspect");
         var features =
-                Stream.of("ceph", "cephfs", "fan", "bridge", "macvlan", "btrfs", "dir")
+                reported.stream()
                         .map(feature ->
                                 new HostReport.Feature(
                                         feature,
@@ -243,7 +256,7 @@ public final class FakeHost implements CloudHost, HostSetup {
         if (!Set.of("cluster", "access", "status").contains(call)) {
             lan.log.add(name + " " + call);
         }
-        var access = new CephSetup.CephAccess("fsid", List.of(), "192.0.2.0/24", "", "key");
+        var access = new CephSetup.CephAccess("fsid", List.of(), "192.0.2.0/24", "", lan.cephKey);
         switch (call) {
             case "cluster" -> {
                 return clustered ? Optional.of(lan.facts()) : Optional.empty();

@@ -28,6 +28,8 @@ public final class FakeLan {
     public final List<CephStatus.Check> cephChecks = new CopyOnWriteArrayList<>();
     public final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
+    public String cephKey = "AQBzZWNyZXQ=";
+
     public FakeHost add(String name) {
         var host = new FakeHost(this, name, "192.0.2." + (11 + hosts.size()));
         hosts.add(host);
