@@ -37,6 +37,12 @@ public interface DaemonSetup {
     /// Defines a storage pool on each member, and creates it.
     void createPool(Definition pool);
 
+    /// Creates and deletes a custom volume on this member. The daemon must map an RBD image to
+    /// format it, and mount a CephFS to create a directory.
+    ///
+    /// @param volume a name that only this set-up uses; a leftover of that name is deleted
+    void testPool(String pool, String volume);
+
     /// Defines a network on each member, and creates it.
     void createNetwork(Definition network);
 

@@ -2,12 +2,16 @@ package dev.pileus.cli.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.cloud.CephAdmin;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.BareHosts;
+import dev.pileus.testkit.RealCeph;
 import dev.pileus.testkit.RealHosts;
 import dev.pileus.testkit.RunningCommand;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// `cloud init` and `cloud join` on bare servers that find each other by multicast.
 @RealHosts
@@ -90,8 +94,8 @@ class CloudCommandsIT {
                             + "- {name: srv-c, uplink: eth0, storage: {local: {path: %s}}}\n"
                                     .formatted(disk);
 
-            runEverywhere(two, List.of(a, hosts.host("srv-b")));
-            runEverywhere(three, hosts.servers());
+            runEverywhere("incus", two, List.of(a, hosts.host("srv-b")));
+            runEverywhere("incus", three, hosts.servers());
 
             assertThat(members(a)).containsExactly("srv-a ONLINE", "srv-b ONLINE", "srv-c ONLINE");
             assertThat(a.incus("cluster", "show", "srv-b").output())
@@ -101,7 +105,49 @@ class CloudCommandsIT {
             a.incus("launch", "busybox", "c1", "--target", "srv-c").output();
             assertThat(a.incus("exec", "c1", "--", "cat", "/proc/net/dev").output())
                     .contains("eth0");
-            assertThat(runEverywhere(three, List.of(a))).contains("Nothing was changed");
+            assertThat(runEverywhere("incus", three, List.of(a))).contains("Nothing was changed");
+        }
+    }
+
+    @Test
+    @RealCeph
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void buildsCephOnFilteredDisksAndTestsItOnEveryMember() {
+        try (var hosts = BareHosts.start(2)) {
+            hosts.startEngines();
+            var a = hosts.host("srv-a");
+            var b = hosts.host("srv-b");
+            var osds =
+                    hosts.servers().stream()
+                            .map(host -> host.addDisk(2 * DISK).replaceFirst(".*/", ""))
+                            .toList();
+            var preseed =
+                    """
+                    initiator: srv-a
+                    session_passphrase: Example0Example1Example2Example3Example4
+                    local_driver: btrfs
+                    network: {type: none}
+                    systems:
+                    - {name: srv-a, storage: {local: {path: %s}}}
+                    - {name: srv-b, storage: {local: {path: %s}}}
+                    storage:
+                      ceph:
+                      - find: id == '%s' && block_size >= 512 && removable == false
+                        find_min: 2
+                    ceph: {cephfs: true}
+                    """
+                            .formatted(a.addDisk(DISK), b.addDisk(DISK), String.join("|", osds));
+
+            var output = runEverywhere("pileus", preseed, hosts.servers());
+
+            assertThat(output)
+                    .containsPattern("srv-a.*test volume")
+                    .containsPattern("srv-b.*test volume");
+            assertThat(a.run("ceph", "osd", "ls")).hasLineCount(2);
+            assertThat(a.run("rbd", "ls", CephAdmin.RBD_POOL)).doesNotContain("pileus-test");
+            assertThat(b.run("cat", "/proc/mounts")).contains("storage-pools/remote-fs");
+            assertThat(b.run("ceph-conf", "--name", "osd.0", "bluestore_elastic_shared_blobs"))
+                    .isEqualTo("false");
         }
     }
 
@@ -163,7 +209,7 @@ class CloudCommandsIT {
     }
 
     /// Returns the output of the first server.
-    private static String runEverywhere(String preseed, List<BareHost> servers) {
+    private static String runEverywhere(String daemon, String preseed, List<BareHost> servers) {
         servers.forEach(server -> server.write("/root/cloud.yaml", preseed));
         var runs =
                 servers.stream()
@@ -173,7 +219,7 @@ class CloudCommandsIT {
                                         "cloud",
                                         "init",
                                         "--daemon",
-                                        "incus",
+                                        daemon,
                                         "--preseed",
                                         "/root/cloud.yaml"))
                         .toList();

@@ -6,6 +6,7 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
+import dev.pileus.api.StorageVolume;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClusterCalls;
@@ -16,6 +17,8 @@ import dev.pileus.client.Timeouts;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.ClusterFacts;
 import dev.pileus.cloud.DaemonSetup;
+import dev.pileus.cloud.DaemonSetup.Definition;
+import dev.pileus.cloud.DaemonSetup.Invitation;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.Ports;
 import dev.pileus.cloud.ServiceAddress;
@@ -38,6 +41,9 @@ public final class ApiDaemon implements DaemonSetup {
     private static final Duration OPERATION_LIMIT = Duration.ofMinutes(10);
     private static final String LISTEN = "core.https_address";
     private static final int CONFLICT = 409;
+
+    /// The size of a test volume; enough for xfs.
+    private static final String TEST_SIZE = "320MiB";
 
     private final ServerApi api;
     private final TwoPhases definitions;
@@ -160,6 +166,32 @@ public final class ApiDaemon implements DaemonSetup {
     @Override
     public void createPool(Definition pool) {
         run(() -> definitions.createPool(pool));
+    }
+
+    @Override
+    public void testPool(String pool, String volume) {
+        run(() -> {
+            deleteVolume(pool, volume);
+            api.volumes()
+                    .create(
+                            Project.DEFAULT,
+                            pool,
+                            api.server().get().environment().serverName(),
+                            new StorageVolume.NewVolume(
+                                    volume,
+                                    StorageVolume.CUSTOM,
+                                    StorageVolume.FILESYSTEM,
+                                    "",
+                                    Map.of("size", TEST_SIZE),
+                                    StorageVolume.NewVolume.Source.NONE));
+            deleteVolume(pool, volume);
+        });
+    }
+
+    private void deleteVolume(String pool, String name) {
+        api.volumes().list(Project.DEFAULT, pool).stream()
+                .filter(volume -> volume.name().equals(name))
+                .forEach(volume -> api.volumes().delete(pool, volume));
     }
 
     @Override

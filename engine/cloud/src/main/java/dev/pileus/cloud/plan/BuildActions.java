@@ -69,6 +69,7 @@ final class BuildActions {
             case OSD -> host(name).ceph().addOsd(name, step.disk().orElseThrow(), claim(step));
             case CEPH_POOLS -> cephAdmin().ensurePools(spec.ceph().orElseThrow().cephfs());
             case REMOTE_POOLS -> definitions.remotePools().forEach(cluster()::createPool);
+            case CEPH_TEST -> testSharedPools(name);
             case NETWORK -> cluster().createNetwork(definitions.network());
             case DEFAULTS ->
                     cluster().setDefaults(definitions.devices(), definitions.serverConfig());
@@ -153,6 +154,22 @@ final class BuildActions {
     private void startService(String name) {
         var service = host(name).ceph().startService(member(name).address());
         cluster().configureMember(name, "", Map.of(ServiceAddress.KEY, service.encode()));
+    }
+
+    /// Tests the set-up's shared pools on a member, except those that its cluster has deleted.
+    private void testSharedPools(String name) {
+        var volume =
+                "pileus-test-"
+                        + UUID.nameUUIDFromBytes(
+                                (spec.id() + " " + name).getBytes(StandardCharsets.UTF_8));
+        for (var pool : definitions.remotePools()) {
+            if (survey.existing()
+                    .map(facts ->
+                            facts.pools().stream().anyMatch(one -> one.name().equals(pool.name())))
+                    .orElse(true)) {
+                host(name).daemon().testPool(pool.name(), volume);
+            }
+        }
     }
 
     private String claim(BuildStep step) {

@@ -37,7 +37,8 @@ public record BuildStep(Action action, String member, Optional<DiskChoice> disk)
         CEPH_POOLS(Phase.CEPH, false, "plan.step.cephPools"),
         REMOTE_POOLS(Phase.CEPH, false, "plan.step.remotePools"),
         NETWORK(Phase.NETWORK, false, "plan.step.network"),
-        DEFAULTS(Phase.FINISH, false, "plan.step.defaults");
+        DEFAULTS(Phase.FINISH, false, "plan.step.defaults"),
+        CEPH_TEST(Phase.FINISH, true, "plan.step.cephTest");
 
         private final Phase phase;
         private final boolean parallel;

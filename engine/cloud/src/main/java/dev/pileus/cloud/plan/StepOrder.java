@@ -31,6 +31,9 @@ final class StepOrder {
         } else {
             order.newCluster();
         }
+        if (spec.ceph().isPresent()) {
+            order.cephTests();
+        }
         return List.copyOf(order.steps);
     }
 
@@ -84,6 +87,13 @@ final class StepOrder {
         if (spec.ceph().isPresent()) {
             cephDaemons();
         }
+    }
+
+    /// Adds a test of the shared pools for each server whose Pileus has that call.
+    private void cephTests() {
+        survey.reports().stream()
+                .filter(VersionRules::checksStorage)
+                .forEach(report -> add(BuildStep.Action.CEPH_TEST, report.name()));
     }
 
     private void failureDomains() {

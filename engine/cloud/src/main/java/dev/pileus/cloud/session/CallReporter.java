@@ -57,6 +57,7 @@ record CallReporter(Consumer<Notice> listener) implements CallDispatcher.Observe
             case "DaemonSetup.forget" -> Notice.info("session.step.forget", subject(call));
             case "DaemonSetup.configureMember" -> Notice.info("session.step.member", subject(call));
             case "DaemonSetup.createPool" -> Notice.info("session.step.pool", subject(call));
+            case "DaemonSetup.testPool" -> Notice.info("session.step.testPool", subject(call));
             case "DaemonSetup.createNetwork" -> Notice.info("session.step.network", subject(call));
             case "DaemonSetup.setDefaults" -> Notice.info("session.step.defaults");
             case "DaemonSetup.trust", "DaemonSetup.trustToken" ->

@@ -159,7 +159,9 @@ class CloudBuildTest {
                         "d startService",
                         "d erase /dev/sdc",
                         "d addOsd",
-                        "d ensurePools");
+                        "d ensurePools",
+                        "d testPool",
+                        "d testPool");
         assertThat(d.joinedWith)
                 .extracting(key -> key.name() + " " + key.key() + "=" + key.value())
                 .contains("local source=/dev/sdb", "remote source=rbd", "remote-fs source=fs");
@@ -192,6 +194,18 @@ class CloudBuildTest {
                 .containsExactly("plan.verdict.grows", "plan.verdict.cephUnhealthy");
         assertThat(verdicts.getLast().level()).isEqualTo(Notice.Level.WARNING);
         assertThat(verdicts.getLast().text()).contains("HEALTH_WARN: Degraded data redundancy");
+    }
+
+    @Test
+    void staysUnfinishedUntilEveryMemberCanUseCeph() {
+        c.failsAt = "testPool";
+        assertThat(build(lan.survey()).failed())
+                .contains(new BuildStep(BuildStep.Action.CEPH_TEST, "c", Optional.empty()));
+
+        c.failsAt = "";
+        assertThat(build(lan.survey()).isDone()).isTrue();
+        assertThat(lan.log).contains("a testPool", "b testPool", "c testPool");
+        assertThat(lan.log).filteredOn(line -> line.contains("erase")).doesNotHaveDuplicates();
     }
 
     private FakeHost withDisks(String name) {

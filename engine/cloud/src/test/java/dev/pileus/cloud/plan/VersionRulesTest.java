@@ -82,6 +82,7 @@ class VersionRulesTest {
 
         assertThat(plan.cautions()).map(Notice::key).contains("plan.caution.unchecked");
         assertThat(build(plan).isDone()).isTrue();
+        assertThat(lan.log).contains("a testPool").doesNotContain("b testPool");
     }
 
     private FakeHost server(String name) {
