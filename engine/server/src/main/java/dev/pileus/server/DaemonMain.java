@@ -3,7 +3,6 @@ package dev.pileus.server;
 import ch.qos.logback.classic.Logger;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.database.DatabaseException;
-import dev.pileus.runtime.posix.SystemdNotify;
 import dev.pileus.runtime.posix.Umask;
 import java.io.IOException;
 import java.io.UncheckedIOException;

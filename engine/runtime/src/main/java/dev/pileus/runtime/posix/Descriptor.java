@@ -36,6 +36,16 @@ public final class Descriptor implements AutoCloseable {
         this.number = (int) number;
     }
 
+    /// Connects to a Unix datagram socket, by its path or by `@` and its abstract name.
+    public static Descriptor unixDatagramSocket(String name) throws IOException {
+        return DatagramSockets.connect(name);
+    }
+
+    /// Opens a netlink socket that receives the messages of one multicast group.
+    public static Descriptor netlinkSocket(int protocol, int group) throws IOException {
+        return DatagramSockets.subscribe(protocol, group);
+    }
+
     int number() {
         return number;
     }
@@ -63,7 +73,7 @@ public final class Descriptor implements AutoCloseable {
     }
 
     /// Waits up to the given milliseconds for data to read, or for the other end to close.
-    boolean isReadable(int millis) throws IOException {
+    public boolean isReadable(int millis) throws IOException {
         return is(READABLE, millis);
     }
 
@@ -86,12 +96,12 @@ public final class Descriptor implements AutoCloseable {
     /// Reads the available bytes into the buffer.
     ///
     /// @return the number of bytes read, 0 at end of file
-    int read(MemorySegment buffer) throws IOException {
+    public int read(MemorySegment buffer) throws IOException {
         return (int) whileOpen(arena -> Libc.READ.call(number, buffer, buffer.byteSize()));
     }
 
     /// Writes up to [#ROOM] bytes.
-    void writeSome(ByteBuffer bytes) throws IOException {
+    public void writeSome(ByteBuffer bytes) throws IOException {
         var count = Math.min(bytes.remaining(), ROOM);
         var written =
                 whileOpen(arena -> {

@@ -1,6 +1,5 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.runtime.posix.NftablesEvents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

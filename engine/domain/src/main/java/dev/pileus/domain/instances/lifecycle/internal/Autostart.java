@@ -1,4 +1,4 @@
-package dev.pileus.domain.instances.lifecycle;
+package dev.pileus.domain.instances.lifecycle.internal;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.database.DatabaseException;
@@ -22,7 +22,7 @@ public final class Autostart {
     private final Starter starter;
     private final Map<Long, Integer> failures = new HashMap<>();
 
-    Autostart(List<StoredInstance> instances, Starter starter) {
+    public Autostart(List<StoredInstance> instances, Starter starter) {
         this.pending = new ArrayList<>(instances);
         this.starter = starter;
     }
@@ -56,7 +56,7 @@ public final class Autostart {
 
     /// Starts an instance, unless it no longer needs its autostart.
     @FunctionalInterface
-    interface Starter {
+    public interface Starter {
         void start(StoredInstance instance) throws InterruptedException;
     }
 }

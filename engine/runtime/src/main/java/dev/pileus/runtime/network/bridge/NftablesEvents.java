@@ -1,5 +1,7 @@
-package dev.pileus.runtime.posix;
+package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.runtime.posix.Descriptor;
+import dev.pileus.runtime.posix.ErrnoException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -7,7 +9,7 @@ import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 
 /// The kernel's notifications of changes to nftables in this network namespace. Not thread-safe.
-public final class NftablesEvents implements AutoCloseable {
+final class NftablesEvents implements AutoCloseable {
     private static final int NETLINK_NETFILTER = 12;
     private static final int NFNLGRP_NFTABLES = 7;
 
@@ -26,13 +28,13 @@ public final class NftablesEvents implements AutoCloseable {
     private final MemorySegment buffer = Arena.ofAuto().allocate(LARGEST_DATAGRAM, Integer.BYTES);
 
     /// Subscribes, which needs `CAP_NET_ADMIN`.
-    public NftablesEvents() throws IOException {
-        socket = DatagramSockets.subscribe(NETLINK_NETFILTER, NFNLGRP_NFTABLES);
+    NftablesEvents() throws IOException {
+        socket = Descriptor.netlinkSocket(NETLINK_NETFILTER, NFNLGRP_NFTABLES);
     }
 
     /// Waits for notifications, consumes all that are queued, and returns whether a table may have
     /// been deleted. Blocks in the kernel, so it belongs on a platform thread.
-    public boolean awaitTableDeletion(Duration timeout) throws IOException {
+    boolean awaitTableDeletion(Duration timeout) throws IOException {
         var deleted = false;
         for (var millis = (int) timeout.toMillis(); socket.isReadable(millis); millis = 0) {
             try {
