@@ -1,4 +1,4 @@
-package dev.pileus.runtime.seccomp;
+package dev.pileus.runtime.seccomp.internal;
 
 import dev.pileus.runtime.posix.PacketSocket;
 import dev.pileus.runtime.posix.SuspendedThread;

@@ -1,4 +1,4 @@
-package dev.pileus.runtime.seccomp;
+package dev.pileus.runtime.seccomp.internal;
 
 import java.util.Optional;
 import java.util.stream.Stream;

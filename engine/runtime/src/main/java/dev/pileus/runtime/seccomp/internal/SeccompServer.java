@@ -1,4 +1,4 @@
-package dev.pileus.runtime.seccomp;
+package dev.pileus.runtime.seccomp.internal;
 
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
