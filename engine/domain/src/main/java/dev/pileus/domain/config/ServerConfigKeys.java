@@ -1,6 +1,7 @@
 package dev.pileus.domain.config;
 
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.scriptlet.PlacementScriptlet;
 import dev.pileus.scriptlet.ScriptletException;
 import dev.pileus.scriptlet.ScriptletThreads;
@@ -96,7 +97,12 @@ final class ServerConfigKeys {
             return Optional.of(
                     new ConfigKey(name, ConfigKey.Scope.CLUSTER, "", ValueRule.anything(), false));
         }
-        return Optional.ofNullable(KEYS.get(name));
+        return Optional.ofNullable(KEYS.get(name))
+                .or(() ->
+                        UnsupportedKeys.rule("server", name)
+                                .map(rule ->
+                                        new ConfigKey(
+                                                name, ConfigKey.Scope.CLUSTER, "", rule, false)));
     }
 
     /// Returns all server configuration keys except the free-form `user.*` ones.

@@ -3,6 +3,7 @@ package dev.pileus.domain.networks;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -52,16 +53,20 @@ public final class NetworkKeys {
     /// @throws ApiException 400
     public static void check(NetworkDriver driver, LocalNetwork network) {
         for (var entry : new TreeMap<>(network.config()).entrySet()) {
+            var scope = "network_" + driver.type();
+            if (UnsupportedKeys.asksForNothing(scope, entry.getKey(), entry.getValue())) {
+                continue;
+            }
             var option = "network \"%s\" option \"%s\"".formatted(network.name(), entry.getKey());
-            rule(driver.keys(), network.name(), entry.getKey())
+            rule(driver.keys(), scope, network.name(), entry.getKey())
                     .require(entry.getValue(), "Invalid value for " + option + ": ");
         }
         driver.validate(network);
     }
 
-    private static ValueRule rule(Options keys, String network, String key) {
+    private static ValueRule rule(Options keys, String scope, String network, String key) {
         var text =
-                keys.lacks(key)
+                keys.lacks(key) || UnsupportedKeys.has(scope, key)
                         ? "Network \"%s\": option \"%s\" is not supported by this server"
                         : "Invalid option for network \"%s\" option \"%s\"";
         return keys.rule(key)

@@ -69,7 +69,7 @@ final class PoolKind implements DefinitionKind {
         if (wanted.type().isEmpty()) {
             throw new ApiException(400, "No driver provided");
         }
-        PoolOptions.check(driver(wanted.type()).keys(), wanted.config());
+        PoolOptions.check(wanted.type(), driver(wanted.type()).keys(), wanted.config());
         PoolDefaults.of(wanted.name(), wanted.type(), wanted.config())
                 .checkSize(wanted.config().getOrDefault("volume.size", ""));
     }
@@ -85,7 +85,7 @@ final class PoolKind implements DefinitionKind {
         if (driver != null && !driver.isEmpty() && !driver.equals(pool.driver())) {
             throw words.typeDiffers(driver, pool.driver());
         }
-        PoolOptions.check(driver(pool.driver()).keys(), own);
+        PoolOptions.check(pool.driver(), driver(pool.driver()).keys(), own);
         own.keySet().removeIf(key -> !isMemberSpecific(key));
         return own;
     }

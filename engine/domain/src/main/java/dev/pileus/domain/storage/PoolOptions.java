@@ -2,9 +2,12 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.options.VolumeSizes;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -105,15 +108,22 @@ final class PoolOptions {
                 400, "Option \"%s\" cannot be changed after the pool was created".formatted(key));
     }
 
+    private static Optional<ValueRule> unsupported(String driver, String key) {
+        return key.startsWith("volume.")
+                ? UnsupportedKeys.rule("volume", key.substring("volume.".length()))
+                : UnsupportedKeys.rule("storage_" + driver, key);
+    }
+
     static boolean isMemberSpecific(String key) {
         return MEMBER_SPECIFIC.contains(key);
     }
 
-    static void check(Options options, Map<String, String> config) {
+    static void check(String driver, Options options, Map<String, String> config) {
         for (var entry : new TreeMap<>(config).entrySet()) {
             var option = "option \"%s\"".formatted(entry.getKey());
             options.rule(entry.getKey())
                     .or(() -> PoolDefaults.OPTIONS.rule(entry.getKey()))
+                    .or(() -> unsupported(driver, entry.getKey()))
                     .orElseThrow(() -> new ApiException(400, "Invalid " + option))
                     .require(entry.getValue(), "Invalid value for " + option + ": ");
         }

@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.LocalNetwork;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ final class BridgeSettings {
     private Bridge bridge() {
         new TreeMap<>(config)
                 .forEach((key, value) -> {
+                    if (UnsupportedKeys.asksForNothing("network_bridge", key, value)) {
+                        return;
+                    }
                     if (!(DONE.matcher(key).matches() || INERT.matcher(key).matches())
                             || (key.equals("bridge.driver") && !value.equals("native"))) {
                         throw refused("option \"%s\" is not supported by this server", key);

@@ -149,6 +149,12 @@ class BridgeSettingsTest {
     }
 
     @Test
+    void ignoresAnUnsupportedKeyThatAsksForNothing() {
+        assertThat(bridge(Map.of("ipv6.ra", "true"))).isEqualTo(bridge(Map.of()));
+        assertThat(refusal("ipv6.ra", "false")).contains("not supported");
+    }
+
+    @Test
     void refusesWhatItCannotDo() {
         assertThat(refusal("tunnel.a.protocol", "vxlan"))
                 .isEqualTo(
