@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 /// Parses expiry expressions such as `30M` or `1d 3H`. The units are `S` (seconds), `M` (minutes),
 /// `H` (hours), `d` (days), `w` (weeks), `m` (months) and `y` (years).
 public final class Expiry {
+    /// The key that replaces `snapshots.expiry` for snapshots that a client requests.
+    public static final String MANUAL = "snapshots.expiry.manual";
+
     private static final Pattern FORM = Pattern.compile("(\\d{1,6}[SMHdwmy])( \\d{1,6}[SMHdwmy])*");
 
     /// The limit on an expiry, in years, since clients cannot read times after the year 9999.

@@ -1,7 +1,5 @@
 package dev.pileus.domain.schedules;
 
-import dev.pileus.api.InstanceSnapshot.NewSnapshot;
-import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.instances.Instances;
@@ -60,9 +58,7 @@ public final class ScheduledObjects {
                 instance.setting(SCHEDULE),
                 () ->
                         instance.flag("snapshots.schedule.stopped") || power.power(instance).isUp()
-                                ? Optional.of(
-                                        instances.taking(
-                                                instance, new NewSnapshot("", false, null)))
+                                ? Optional.of(instances.takingScheduled(instance))
                                 : Optional.empty());
     }
 
@@ -71,9 +67,6 @@ public final class ScheduledObjects {
                 volume.id(),
                 volumes.url(volume),
                 volume.config().getOrDefault(SCHEDULE, ""),
-                () ->
-                        Optional.of(
-                                volumeSnapshots.create(
-                                        volume, new NewVolumeSnapshot("", "", null))));
+                () -> Optional.of(volumeSnapshots.createScheduled(volume)));
     }
 }

@@ -86,6 +86,23 @@ public final class VolumeSnapshotsService {
     ///
     /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
+        var end =
+                Optional.ofNullable(wanted.expiresAt())
+                        .or(() ->
+                                Expiry.after(
+                                        ZonedDateTime.now(time),
+                                        which.config().getOrDefault(Expiry.MANUAL, "")));
+        return take(
+                which,
+                new NewVolumeSnapshot(wanted.name(), wanted.description(), end.orElse(null)));
+    }
+
+    /// Starts an operation that takes a snapshot for `snapshots.schedule`.
+    public Operation createScheduled(StoredVolume which) {
+        return take(which, new NewVolumeSnapshot("", "", null));
+    }
+
+    private Operation take(StoredVolume which, NewVolumeSnapshot wanted) {
         var name = wanted.name().isEmpty() ? nextDefaultName(which) : wanted.name();
         VolumeRules.checkName(name);
         var snapshot =

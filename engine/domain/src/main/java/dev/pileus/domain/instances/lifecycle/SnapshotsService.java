@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Manages the snapshots of instances on this member. Errors are thrown as [ApiException].
@@ -107,6 +108,20 @@ public final class SnapshotsService {
         if (wanted.stateful()) {
             throw new ApiException(400, "Stateful snapshots are not supported by this server");
         }
+        var end =
+                Optional.ofNullable(wanted.expiresAt())
+                        .or(() ->
+                                Expiry.after(
+                                        ZonedDateTime.now(time), instance.setting(Expiry.MANUAL)));
+        return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
+    }
+
+    /// Starts an operation that takes a snapshot for `snapshots.schedule`.
+    public Operation takingScheduled(StoredInstance instance) {
+        return begin(instance, new NewSnapshot("", false, null));
+    }
+
+    private Operation begin(StoredInstance instance, NewSnapshot wanted) {
         var project = database.read(reader -> Projects.known(reader, instance.project()));
         Restrictions.of(project).checkSnapshots();
         var name =
