@@ -270,6 +270,9 @@ public final class InstanceSupervisor {
                     held,
                     now.get(),
                     () -> database.read(reader -> InstancesRepository.find(reader, instance.id())));
+        } else if (power.takeAutoRestart(now.get())) {
+            power.restarting(held);
+            restart(held);
         } else if (now.get().own().ephemeral()) {
             removal.remove(held, now.get());
         }

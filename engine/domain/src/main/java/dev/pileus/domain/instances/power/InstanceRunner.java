@@ -55,6 +55,7 @@ public final class InstanceRunner {
     private final InstanceVolumes volumes;
     private final ImageTemplates templates;
     private final RootQuotas quotas;
+    private final AutoRestarts autoRestarts;
     private final List<Consumer<StoredInstance>> beforeStart = new CopyOnWriteArrayList<>();
 
     /// The handles of the instances believed to be running. One that is found stopped has exited on
@@ -82,6 +83,7 @@ public final class InstanceRunner {
         this.volumes = volumes;
         this.templates = templates;
         this.quotas = new RootQuotas(volumes);
+        this.autoRestarts = new AutoRestarts(time);
         this.names = new NicNames(random);
         this.plugs = new HotPlug(launches, devices);
     }
@@ -108,6 +110,7 @@ public final class InstanceRunner {
             case RUNNING -> throw new ApiException(400, "The instance is already running");
             case STOPPED, UNKNOWN -> {
                 launch(instance);
+                autoRestarts.started(instance);
                 events.publish(instance.event("instance-started"));
             }
         }
@@ -118,6 +121,12 @@ public final class InstanceRunner {
     /// `InstanceSupervisor.tidy` starts it.
     public void restarting(Held held) {
         restarting.add(held.row());
+    }
+
+    /// Returns whether `boot.autorestart` applies to an instance that has exited on its own, and
+    /// counts that restart.
+    public boolean takeAutoRestart(StoredInstance instance) {
+        return autoRestarts.take(instance);
     }
 
     /// Returns the row IDs of the instances whose restart is pending.
@@ -220,6 +229,7 @@ public final class InstanceRunner {
             plugs.forget(instance.handle());
         } else {
             up.add(instance.handle());
+            autoRestarts.shutdownTimedOut(instance);
         }
         return ended;
     }
