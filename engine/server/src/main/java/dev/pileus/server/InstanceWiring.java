@@ -128,7 +128,7 @@ final class InstanceWiring implements AutoCloseable {
                         base.here,
                         definitions.warnings(),
                         new LxcConfinement(containers));
-        devices = new LxcDevices(containers);
+        devices = containers.devices();
         power =
                 new InstanceRunner(
                         base.global,

@@ -1,5 +1,7 @@
 package dev.pileus.domain.instances;
 
+import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +64,21 @@ public record ContainerSpec(
     ///
     /// @param mknod whether the daemon creates harmless device nodes for it
     /// @param setxattr whether the daemon marks directories as opaque for its overlay file systems
-    public record Grants(boolean mknod, boolean setxattr) {
-        public static final Grants NONE = new Grants(false, false);
+    /// @param ids the host IDs that are mapped into it, unless it is privileged
+    /// @param kernelModules the modules that the host loads for it
+    public record Grants(
+            boolean mknod,
+            boolean setxattr,
+            List<IdMapping> ids,
+            List<String> kernelModules,
+            List<UnixDevice> devices) {
+        public static final Grants NONE = new Grants(false, false, List.of(), List.of(), List.of());
+
+        public Grants {
+            ids = List.copyOf(ids);
+            kernelModules = List.copyOf(kernelModules);
+            devices = List.copyOf(devices);
+        }
 
         public boolean intercepts() {
             return mknod || setxattr;

@@ -1,8 +1,10 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.InstanceState;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,6 +66,15 @@ public interface Containers extends Pids {
 
         /// Unmounts the path in the container, if anything is mounted there.
         void unmount(String handle, String target);
+
+        /// Gives the container a device node, and the right to open it.
+        void addNode(String handle, UnixDevice device);
+
+        /// Removes a device node and the right to open it; files that are open stay usable.
+        void removeNode(String handle, UnixDevice device);
+
+        /// Loads modules into the host's kernel.
+        void loadModules(List<String> names);
 
         /// Adds a network interface to the container.
         void connect(String handle, ContainerSpec.Nic nic);

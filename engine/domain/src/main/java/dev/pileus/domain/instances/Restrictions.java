@@ -5,6 +5,8 @@ import dev.pileus.api.Flags;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.profiles.InstanceOptions;
+import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.projects.StoredProject;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -27,6 +29,7 @@ public final class Restrictions {
                     "boot.host_shutdown_action",
                     "boot.host_shutdown_timeout",
                     "limits.memory.swap",
+                    InstanceOptions.KERNEL_MODULES,
                     "raw.lxc",
                     "security.idmap.base",
                     "security.idmap.size");
@@ -72,8 +75,17 @@ public final class Restrictions {
                 && !Flags.isOn(config.getOrDefault(ISOLATED, ""))) {
             throw refused(ISOLATED, "Non-isolated containers are forbidden");
         }
-        new TreeMap<>(config).forEach(this::checkKey);
-        new TreeMap<>(devices).forEach(this::checkDevice);
+        checkProfile(config, devices);
+    }
+
+    /// Checks keys and devices that may be only a part of an instance's.
+    ///
+    /// @throws ApiException 403
+    public void checkProfile(Map<String, String> config, Map<String, Map<String, String>> devices) {
+        if (restricted) {
+            new TreeMap<>(config).forEach(this::checkKey);
+            new TreeMap<>(devices).forEach(this::checkDevice);
+        }
     }
 
     private void checkKey(String key, String value) {
@@ -89,8 +101,26 @@ public final class Restrictions {
                 && word("containers.interception", BLOCK).equals(BLOCK)) {
             throw refused(key, "Container syscall interception is forbidden");
         }
+        if (key.equals(IdMapping.KEY) && !is("containers.lowlevel", ALLOW)) {
+            IdMapping.parse(value).forEach(this::checkHostIds);
+        }
         if (LOW_LEVEL.contains(key) && !is("containers.lowlevel", ALLOW)) {
             throw refused(key, "Use of low-level config is forbidden");
+        }
+    }
+
+    private void checkHostIds(IdMapping mapping) {
+        var allowed = mapping.kind() == IdMapping.Kind.UID ? "idmap.uid" : "idmap.gid";
+        if (!mapping.onHost().isWithin(word(allowed, ""))) {
+            throw refused(
+                    IdMapping.KEY,
+                    "Host IDs outside restricted.%s are forbidden".formatted(allowed));
+        }
+    }
+
+    private void requireType(String name, String type, String why) {
+        if (!is("devices." + type, ALLOW)) {
+            throw refused(name, why);
         }
     }
 
@@ -105,11 +135,11 @@ public final class Restrictions {
                 }
             }
             case "nic" -> checkNic(name, keys);
-            case "proxy" -> {
-                if (!is("devices.proxy", ALLOW)) {
-                    throw refused(name, "Proxy devices are forbidden");
-                }
-            }
+            case "proxy" -> requireType(name, "proxy", "Proxy devices are forbidden");
+            case UnixDevice.CHARACTER ->
+                    requireType(name, UnixDevice.CHARACTER, "Unix character devices are forbidden");
+            case UnixDevice.BLOCK ->
+                    requireType(name, UnixDevice.BLOCK, "Unix block devices are forbidden");
             default -> {}
         }
     }

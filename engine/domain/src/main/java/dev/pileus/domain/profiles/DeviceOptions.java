@@ -3,6 +3,7 @@ package dev.pileus.domain.profiles;
 import static dev.pileus.domain.options.ValueRule.anything;
 
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,19 +62,23 @@ final class DeviceOptions {
                     .build();
 
     private static final Map<String, Options> BY_TYPE =
-            Map.of("disk", DISK, "nic", NIC, "proxy", PROXY, "none", Options.builder().build());
+            Map.of(
+                    "disk",
+                    DISK,
+                    "nic",
+                    NIC,
+                    "proxy",
+                    PROXY,
+                    UnixDevice.CHARACTER,
+                    UnixDevice.OPTIONS,
+                    UnixDevice.BLOCK,
+                    UnixDevice.OPTIONS,
+                    "none",
+                    Options.builder().build());
 
     /// The device types that LXD or Incus supports but this server does not.
     private static final Set<String> UNSUPPORTED =
-            Set.of(
-                    "gpu",
-                    "infiniband",
-                    "pci",
-                    "tpm",
-                    "unix-block",
-                    "unix-char",
-                    "unix-hotplug",
-                    "usb");
+            Set.of("gpu", "infiniband", "pci", "tpm", "unix-hotplug", "usb");
 
     private DeviceOptions() {}
 

@@ -6,10 +6,11 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
+import dev.pileus.domain.profiles.internal.MountTargets;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import dev.pileus.domain.storage.PoolDefaults;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,6 @@ public final class Devices {
 
     /// The maximum length of a Linux interface name.
     private static final int LONGEST_NAME = 15;
-
-    private static final int LONGEST_FILE_NAME = 255;
 
     private static final Pattern MAC =
             Pattern.compile("(?!00(:00){5})[0-9a-fA-F]{2}(:[0-9a-fA-F]{2}){5}");
@@ -80,7 +79,7 @@ public final class Devices {
                 });
     }
 
-    /// Rejects two disks with the same path, and two NICs with the same interface name.
+    /// Rejects two devices with the same path, and two NICs with the same interface name.
     ///
     /// @throws ApiException 400
     public static void requireDistinct(Map<String, Map<String, String>> devices) {
@@ -94,6 +93,14 @@ public final class Devices {
                                 400,
                                 "Device validation failed for \"%s\": More than one disk device uses the same path: %s"
                                         .formatted(name, path));
+                    }
+                    if (UnixDevice.isOne(keys)
+                            && !UnixDevice.path(keys).equals("/")
+                            && !paths.add(UnixDevice.path(keys))) {
+                        throw new ApiException(
+                                400,
+                                "Device validation failed for \"%s\": More than one device uses the same path: %s"
+                                        .formatted(name, UnixDevice.path(keys)));
                     }
                     var end = keys.getOrDefault("name", "");
                     if ("nic".equals(keys.get("type")) && !end.isEmpty() && !interfaces.add(end)) {
@@ -117,6 +124,7 @@ public final class Devices {
             case "disk" -> checkDisk(reader, keys);
             case "nic" -> checkNic(reader, project, name, keys);
             case "proxy" -> ProxyDevice.of(name, keys);
+            case UnixDevice.CHARACTER, UnixDevice.BLOCK -> UnixDevice.of(keys);
             default -> {}
         }
         requireKnown(options, keys);
@@ -144,8 +152,12 @@ public final class Devices {
     }
 
     private static void requireKnown(Options options, Map<String, String> keys) {
+        var type = keys.getOrDefault("type", "");
         for (var key : new TreeMap<>(keys).keySet()) {
-            if (options.lacks(key)) {
+            if (UnsupportedKeys.asksForNothing(type, key, keys.getOrDefault(key, ""))) {
+                continue;
+            }
+            if (options.lacks(key) || UnsupportedKeys.has(type, key)) {
                 throw new ApiException(
                         400, "Device option \"%s\" is not supported by this server".formatted(key));
             }
@@ -200,21 +212,7 @@ public final class Devices {
                         }
                     });
         }
-        if (List.of(keys.getOrDefault("path", "").split("/", -1)).contains("..")) {
-            throw new ApiException(400, "The path must not contain \"..\"");
-        }
-        if (!keys.getOrDefault("path", "/").startsWith("/")) {
-            throw new ApiException(400, "The path must be absolute");
-        }
-        var path = Path.of(keys.getOrDefault("path", "/")).normalize();
-        if (path.startsWith("/proc") || path.startsWith("/sys")) {
-            throw new ApiException(400, "The kernel has its own files there");
-        }
-        for (var name : path) {
-            if (name.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_FILE_NAME) {
-                throw new ApiException(400, "The path has a name of more than 255 bytes");
-            }
-        }
+        MountTargets.check(keys.getOrDefault("path", "/"));
         var pool = keys.getOrDefault("pool", "");
         if (!pool.isEmpty()
                 && List.of(keys.getOrDefault("source", "").split("/", -1)).contains("..")) {

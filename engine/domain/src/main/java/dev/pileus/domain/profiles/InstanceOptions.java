@@ -15,7 +15,10 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
+import dev.pileus.domain.profiles.internal.IdMapping;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,6 +28,7 @@ import java.util.stream.Stream;
 /// Validates the configuration keys of instances and profiles. Values that the host cannot apply
 /// are rejected, since they would keep the instances from starting.
 public final class InstanceOptions {
+    public static final String KERNEL_MODULES = "linux.kernel_modules";
     public static final String MKNOD = "security.syscalls.intercept.mknod";
     public static final String SETXATTR = "security.syscalls.intercept.setxattr";
 
@@ -34,7 +38,7 @@ public final class InstanceOptions {
     private static final String IMAGE = "image.";
 
     private static final Pattern MAY_HAVE_LINES =
-            Pattern.compile("raw\\.lxc|(cloud-init|user)\\..+");
+            Pattern.compile("raw\\.(idmap|lxc)|(cloud-init|user)\\..+");
     private static final Pattern CPUS =
             Pattern.compile(
                     "0*[1-9]\\d{0,8}|\\d{1,9}-\\d{1,9}|(?:\\d{1,9}+(?:-\\d{1,9}+)?+,)++(\\d{1,9}(-\\d{1,9})?)?");
@@ -96,6 +100,7 @@ public final class InstanceOptions {
             Options.builder()
                     .keys(
                             bool(),
+                            "boot.autorestart",
                             "boot.autostart",
                             "security.devlxd",
                             "security.guestapi",
@@ -152,12 +157,12 @@ public final class InstanceOptions {
                             bool(),
                             "security.syscalls.intercept.mount.shift",
                             "snapshots.schedule.stopped")
-                    .keys(off("nvidia.runtime"), "nvidia.runtime")
-                    .keys(off("migration.stateful"), "migration.stateful")
+                    .keys(IdMapping::complaint, IdMapping.KEY)
+                    .keys(InstanceOptions::moduleNames, KERNEL_MODULES)
                     .keys(InstanceOptions::lxcLines, "raw.lxc")
                     .keys(SnapshotPattern::complaint, "snapshots.pattern")
                     .keys(SnapshotSchedule::complaint, "snapshots.schedule")
-                    .keys(Expiry::complaint, "snapshots.expiry")
+                    .keys(Expiry::complaint, "snapshots.expiry", Expiry.MANUAL)
                     .family(InstanceOptions::variable, "environment\\.[^=\\s]+")
                     .family(softAndHard(64 << 20), RESOURCE_LIMIT + "as")
                     .family(softAndHard(16 << 20), RESOURCE_LIMIT + "data")
@@ -197,7 +202,10 @@ public final class InstanceOptions {
                     if (key.startsWith(VOLATILE)) {
                         throw new ApiException(400, "Volatile keys can only be set on instances");
                     }
-                    if (OPTIONS.lacks(key)) {
+                    if (UnsupportedKeys.asksForNothing("instance", key, value)) {
+                        return;
+                    }
+                    if (OPTIONS.lacks(key) || UnsupportedKeys.has("instance", key)) {
                         throw new ApiException(
                                 400,
                                 "Configuration key \"%s\" is not supported by this server"
@@ -254,13 +262,24 @@ public final class InstanceOptions {
         }
     }
 
-    /// Returns the rule for a boolean key that enables a feature this server lacks: it accepts only
-    /// false values.
-    private static ValueRule off(String key) {
-        var refusal = "Configuration key \"%s\" is not supported by this server".formatted(key);
-        return value ->
-                bool().complaint(value)
-                        .or(() -> Optional.of(refusal).filter(_ -> Flags.isOn(value)));
+    /// Returns the names in `linux.kernel_modules`.
+    public static List<String> kernelModules(Map<String, String> config) {
+        return commaSeparated(config.getOrDefault(KERNEL_MODULES, "")).toList();
+    }
+
+    private static Stream<String> commaSeparated(String list) {
+        return Stream.of(list.split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .distinct();
+    }
+
+    /// Rejects names that `modprobe` would take for an option, a parameter or a path.
+    private static Optional<String> moduleNames(String value) {
+        return commaSeparated(value)
+                .filter(name -> !name.matches("\\w[\\w-]{0,63}"))
+                .findFirst()
+                .map("Invalid kernel module name \"%s\""::formatted);
     }
 
     private static ValueRule saying(String complaint, Pattern pattern) {

@@ -88,6 +88,7 @@ public final class ProfilesService {
                 database.decide(reader -> {
                     var owner = owner(reader, project);
                     devices.check(reader, owner.name(), content.config(), content.devices());
+                    use.checkRestrictions(owner, content);
                     requireRoom(reader, owner, wanted.name(), content);
                     requireFree(reader, owner, wanted.name());
                     return new Decision<>(
@@ -113,6 +114,7 @@ public final class ProfilesService {
                     requireRoots(reader, profile, content);
                     requireRoom(reader, owner, name, content);
                     var claims = use.checkChange(reader, profile.id(), content);
+                    use.checkRestrictions(owner, content);
                     return new Decision<>(
                             Batch.builder()
                                     .add(claims)
@@ -261,6 +263,9 @@ public final class ProfilesService {
                 Reader reader, long profile, String device, Map<String, String> keys) {
             return false;
         }
+
+        /// Rejects with 403 what the profile's own project forbids, even if no instance uses it.
+        default void checkRestrictions(StoredProject owner, ProfileUpdate wanted) {}
 
         /// Rejects a profile change that would exceed the limits of its instances or their
         /// projects.

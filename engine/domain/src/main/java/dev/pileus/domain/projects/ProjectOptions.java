@@ -10,6 +10,8 @@ import static dev.pileus.domain.options.ValueRule.size;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.internal.IdRange;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,8 +72,6 @@ final class ProjectOptions {
                     .keys(
                             anything(),
                             "restricted.devices.disk.paths",
-                            "restricted.idmap.gid",
-                            "restricted.idmap.uid",
                             "restricted.images.servers",
                             "restricted.networks.access",
                             "restricted.networks.integrations",
@@ -79,6 +79,7 @@ final class ProjectOptions {
                             "restricted.networks.uplinks",
                             "restricted.networks.zones",
                             "restricted.storage-pools.access")
+                    .keys(IdRange::listComplaint, "restricted.idmap.gid", "restricted.idmap.uid")
                     .userKeys()
                     .build();
 
@@ -88,6 +89,7 @@ final class ProjectOptions {
         new TreeMap<>(config)
                 .forEach((key, value) ->
                         OPTIONS.rule(key)
+                                .or(() -> UnsupportedKeys.rule("project", key))
                                 .orElseThrow(() -> refusal(key))
                                 .complaint(value)
                                 .ifPresent(complaint -> {

@@ -27,7 +27,7 @@ public record PoolDefaults(String pool, String driver, Map<String, String> keys)
             Options.builder()
                     .keys(ValueRule.size(), "volume.size")
                     .keys(ValueRule.bool(), "volume.security.shifted", "volume.security.unmapped")
-                    .keys(Expiry::complaint, "volume.snapshots.expiry")
+                    .keys(Expiry::complaint, "volume.snapshots.expiry", PREFIX + Expiry.MANUAL)
                     .keys(SnapshotPattern::complaint, "volume.snapshots.pattern")
                     .keys(SnapshotSchedule::complaintForVolume, "volume.snapshots.schedule")
                     .build();

@@ -11,6 +11,7 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolDefaults;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ final class VolumeRules {
     private static final Options OPTIONS =
             Options.builder()
                     .keys(ValueRule.bool(), "security.shifted", "security.unmapped")
-                    .keys(Expiry::complaint, "snapshots.expiry")
+                    .keys(Expiry::complaint, "snapshots.expiry", Expiry.MANUAL)
                     .keys(SnapshotPattern::complaint, "snapshots.pattern")
                     .keys(SnapshotSchedule::complaintForVolume, "snapshots.schedule")
                     .keys(ValueRule.size(), "size")
@@ -93,6 +94,7 @@ final class VolumeRules {
         for (var entry : Options.present(config).entrySet()) {
             var option = "volume \"%s\" option \"%s\"".formatted(volume, entry.getKey());
             OPTIONS.rule(entry.getKey())
+                    .or(() -> UnsupportedKeys.rule("volume", entry.getKey()))
                     .orElseThrow(() -> new ApiException(400, "Invalid option for " + option))
                     .require(entry.getValue(), "Invalid value for " + option + ": ");
         }

@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.Containers.LiveDevices;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,6 +30,22 @@ public final class FakeDevices implements LiveDevices {
     @Override
     public void unmount(String handle, String target) {
         done.add("unmount " + target);
+    }
+
+    @Override
+    public void addNode(String handle, UnixDevice device) {
+        requirePossible(device.path());
+        done.add("add " + device.path());
+    }
+
+    @Override
+    public void removeNode(String handle, UnixDevice device) {
+        done.add("remove " + device.path());
+    }
+
+    @Override
+    public void loadModules(List<String> names) {
+        done.add("load " + names);
     }
 
     @Override

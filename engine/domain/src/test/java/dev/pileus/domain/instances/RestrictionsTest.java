@@ -8,6 +8,7 @@ import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.caller.Caller.Trust;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,10 @@ class RestrictionsTest {
     @CsvSource({
         "security.privileged, true, containers.privilege, Privileged containers are forbidden",
         "security.nesting, true, containers.nesting, Container nesting is forbidden",
+        "linux.kernel_modules, overlay, containers.lowlevel, Use of low-level config is forbidden",
+        "raw.idmap, gid 5 5, containers.lowlevel, Host IDs outside restricted.idmap.gid are forbidden",
+        "security.syscalls.intercept.mknod, on, containers.interception, Container syscall interception is forbidden",
+        "security.syscalls.intercept.setxattr, TRUE, containers.interception, Container syscall interception is forbidden",
         "raw.lxc, lxc.cap.drop=, containers.lowlevel, Use of low-level config is forbidden",
         "limits.memory.swap, 1TiB, containers.lowlevel, Use of low-level config is forbidden",
         "security.idmap.base, 1000000, containers.lowlevel, Use of low-level config is forbidden"
@@ -47,6 +52,28 @@ class RestrictionsTest {
         assertRefused(403, text("d", "Proxy devices are forbidden"), () -> device(proxy, Map.of()));
         assertThatCode(() -> device(proxy, Map.of("devices.proxy", "allow")))
                 .doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unix-char, character", "unix-block, block"})
+    void deviceNodesNeedTheProjectsPermission(String type, String word) {
+        var node = Map.of("type", type);
+        assertRefused(
+                403,
+                text("d", "Unix %s devices are forbidden".formatted(word)),
+                () -> device(node, Map.of()));
+        assertThatCode(() -> device(node, Map.of("devices." + type, "allow")))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void mapsOnlyTheHostIdsThatTheProjectLists() {
+        var rules = Map.of("idmap.uid", "7, 1000-1010", "idmap.gid", "1000");
+        assertThatCode(() -> keys("raw.idmap", "both 1000 0\nuid 1009-1010 1-2", rules))
+                .doesNotThrowAnyException();
+        for (var map : List.of("uid 0 1000", "both 7 7", "uid 1010-1011 1-2", "uid 999-1000 1-2")) {
+            assertThatCode(() -> keys("raw.idmap", map, rules)).hasMessageContaining("forbidden");
+        }
     }
 
     @Test

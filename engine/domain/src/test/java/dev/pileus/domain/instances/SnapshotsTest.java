@@ -178,6 +178,19 @@ class SnapshotsTest {
     }
 
     @Test
+    void theManualExpiryLeavesScheduledSnapshotsAlone() throws InterruptedException {
+        server.set(instance, Map.of("snapshots.expiry", "1w", "snapshots.expiry.manual", "1d"));
+        instance = server.again(instance);
+        take("manual");
+        assertThat(server.end(server.snapshots.takingScheduled(instance)).err()).isEmpty();
+        server.clock.turn(Duration.ofHours(25));
+        server.keeper.tidy();
+        assertThat(server.snapshots.list(instance))
+                .extracting(InstanceSnapshot::name)
+                .containsExactly("snap0");
+    }
+
+    @Test
     void forgetsThoseWhoseTimeIsOver() throws InterruptedException {
         server.set(instance, Map.of("snapshots.expiry", "1d"));
         instance = server.again(instance);

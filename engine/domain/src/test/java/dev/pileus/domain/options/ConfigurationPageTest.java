@@ -2,6 +2,7 @@ package dev.pileus.domain.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,34 @@ class ConfigurationPageTest {
                 page.append(table(keys));
             }
         }
-        return page.toString();
+        return page + unsupported();
+    }
+
+    private static String unsupported() {
+        var text =
+                new StringBuilder(
+                        """
+
+                        ## Other keys of Incus
+
+                        Every other key of Incus 7.0 is refused as "not supported". These values ask for nothing, and are accepted:
+
+                        | of | key | accepted |
+                        |---|---|---|
+                        """);
+        UnsupportedKeys.all()
+                .forEach((scope, keys) ->
+                        keys.stream()
+                                .filter(key -> !key.neutral().isEmpty())
+                                .forEach(key ->
+                                        text.append(
+                                                "| %s | `%s` | `%s` |\n"
+                                                        .formatted(
+                                                                scope,
+                                                                key.name(),
+                                                                String.join(
+                                                                        "`, `", key.neutral())))));
+        return text.toString();
     }
 
     private static String device(String group, List<KeyDescription> keys) {

@@ -1,5 +1,7 @@
 package dev.pileus.runtime.files;
 
+import dev.pileus.domain.instances.files.FileEntry;
+import dev.pileus.domain.instances.files.FileProblem;
 import dev.pileus.domain.instances.files.FileTree;
 import dev.pileus.domain.instances.files.FileTree.FileOpenMode;
 import dev.pileus.domain.instances.files.FilesService.FileTrees;
@@ -74,6 +76,19 @@ public final class ContainerFiles implements FileTrees {
                 new FileOpenMode(false, true, true, true, false, false, FileOpenMode.USUAL);
 
         private final ContainerFiles files = new ContainerFiles();
+
+        /// Deletes the empty file that served as a mount point, and leaves anything else.
+        public void removeFile(long process, String target) {
+            var root = Path.of("/proc", Long.toString(process), "root");
+            try (var tree = files.open(root, () -> OptionalLong.of(process))) {
+                var entry = tree.entry(target, false);
+                if (entry.kind() == FileEntry.FileKind.FILE && entry.size() == 0) {
+                    tree.removeFile(target);
+                }
+            } catch (FileProblem e) {
+                // Leaves the file: the container has moved it, or made it read-only.
+            }
+        }
 
         /// Creates a mount point and its parent directories, unless they exist.
         ///

@@ -66,11 +66,11 @@ public record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Gua
         require(directory, Inode.WRITE);
     }
 
-    long user(long inside) {
+    public long user(long inside) {
         return known(users.outside(inside), "user", inside);
     }
 
-    long group(long inside) {
+    public long group(long inside) {
         return known(groups.outside(inside), "group", inside);
     }
 

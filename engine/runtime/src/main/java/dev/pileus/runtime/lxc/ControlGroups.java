@@ -142,6 +142,10 @@ final class ControlGroups {
             write(inner, setting.value());
         }
         write(outer, setting.value());
+        if (setting.file().equals("devices.allow") && Files.exists(inner)) {
+            // Repeats the rule, since only denials propagate to existing groups.
+            write(inner, setting.value());
+        }
     }
 
     /// Reads a controller's v1 or v2 file; an empty string if it is missing.

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.domain.instances.ContainerSpec;
+import dev.pileus.domain.profiles.internal.IdMapping;
 import dev.pileus.runtime.HostFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,12 @@ final class KernelMounts {
     /// udev rules to the host.
     String automatic(ContainerSpec launch) {
 
-        return launch.privileged() && !host.isInUserNamespace()
+        var hasHostRoot =
+                launch.privileged()
+                        || launch.grants().ids().stream()
+                                .anyMatch(
+                                        ids -> ids.kind() == IdMapping.Kind.UID && ids.host() == 0);
+        return hasHostRoot && !host.isInUserNamespace()
                 ? "proc:mixed sys:mixed cgroup:rw:force"
                 : "proc:rw sys:rw cgroup:rw:force";
     }

@@ -2,6 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
+import dev.pileus.runtime.posix.DeviceNumber;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,6 +110,12 @@ final class LxcConfig {
             // Nested runtimes ask for the console, but a node made by mknod would be the host's.
             allow("c 5:1 rwm");
         }
+    }
+
+    /// Returns whether every container may open a device.
+    static boolean allowsAlways(DeviceNumber device) {
+        return DEVICES.contains(device + " rwm")
+                || (!device.block() && DEVICES.contains("c " + device.major() + ":* rwm"));
     }
 
     private void allow(String rule) {

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final ContainerResources resources;
     private final Statistics statistics;
     private final LxcInterception interception;
-    private final LxcDevices devices = new LxcDevices(this);
+    private final LxcDevices devices;
+    private final DeviceNodes nodes;
     private final HostRequirements requirements = new HostRequirements(HostFiles.ofThisHost());
     private final AtomicReference<@Nullable SubordinateIds> announced = new AtomicReference<>();
     private final Lock isolating = new ReentrantLock();
@@ -71,6 +73,12 @@ public final class LxcContainers implements Containers, AutoCloseable {
         resources = new ContainerResources(groups, sockets, appArmor);
         statistics = new Statistics(groups);
         interception = new LxcInterception(folders);
+        nodes = new DeviceNodes(folders, groups);
+        devices = new LxcDevices(this, nodes);
+    }
+
+    public LxcDevices devices() {
+        return devices;
     }
 
     /// Returns the reader of these containers' metrics.
@@ -100,6 +108,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 .ifPresent(obstacle -> {
                     throw new ApiException(500, "Instances cannot be started here: " + obstacle);
                 });
+        devices.loadModules(launch.grants().kernelModules());
         interception.prepare(launch);
         var ended = launch.ids().isolated() ? startIsolated(launch) : startWithIds(launch);
         if (!ended.succeeded()) {
@@ -131,13 +140,16 @@ public final class LxcContainers implements Containers, AutoCloseable {
         var handle = launch.handle();
         var ids = launch.privileged() ? Optional.<SubordinateIds>empty() : Optional.of(ids(launch));
         try {
-            var cpus = resources.beginStart(launch, ids.map(own -> own.users().first()).orElse(0L));
+            var passed = launch.grants().ids();
+            var cpus = resources.beginStart(launch, ids.map(own -> own.root(passed)).orElse(0L));
+            var limits = new ArrayList<>(nodes.prepare(handle, launch.grants().devices()));
+            limits.addAll(limiting().config(launch.limits(), cpus));
             var text =
                     LxcConfig.of(
                             launch,
-                            ids.map(SubordinateIds::config).orElse(List.of()),
+                            ids.map(own -> own.config(passed)).orElse(List.of()),
                             groups,
-                            limiting().config(launch.limits(), cpus),
+                            limits,
                             new KernelMounts(HostFiles.ofThisHost()),
                             folders);
             text = appArmor.confine(launch, text);
@@ -145,7 +157,9 @@ public final class LxcContainers implements Containers, AutoCloseable {
             if (!groups.isPopulated(handle)) {
                 groups.discard(handle);
             }
-            return launch.mounts().isEmpty() ? start(handle, text) : startWithDisks(launch, text);
+            return launch.mounts().isEmpty() && launch.grants().devices().isEmpty()
+                    ? start(handle, text)
+                    : startWithMounts(launch, text);
         } finally {
             resources.finishStart(handle);
         }
@@ -155,11 +169,10 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return new ControlGroupLimits(ControlGroups.limitsSwap());
     }
 
-    private ProgramResult startWithDisks(ContainerSpec launch, String text) {
+    private ProgramResult startWithMounts(ContainerSpec launch, String text) {
         var handle = launch.handle();
         try (var hook =
-                StartHook.in(
-                        folders.make(handle), process -> devices.mount(process, launch.mounts()))) {
+                StartHook.in(folders.make(handle), process -> devices.mount(process, launch))) {
             var ended = start(handle, text + hook.config() + "\n");
             hook.finish();
             return ended;

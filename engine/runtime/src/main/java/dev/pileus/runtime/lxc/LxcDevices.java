@@ -5,6 +5,7 @@ import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.Pids;
 import dev.pileus.domain.instances.files.FileProblem;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import dev.pileus.runtime.files.ContainerFiles.MountPoints;
 import dev.pileus.runtime.network.ContainerInterfaces;
@@ -19,15 +20,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Hotplugs disks, NICs and proxies by entering the namespaces of a container's init process. Runs
-/// none of the container's own programs.
+/// Hotplugs devices by entering the namespaces of a container's init process. Runs none of the
+/// container's own programs.
 public final class LxcDevices implements LiveDevices {
     private final ProxyServers proxies;
     private final Pids pids;
+    private final DeviceNodes nodes;
     private final MountPoints places = new MountPoints();
     private final ContainerInterfaces interfaces = new ContainerInterfaces();
 
-    public LxcDevices(Pids pids) {
+    LxcDevices(Pids pids, DeviceNodes nodes) {
+        this.nodes = nodes;
         this.pids = pids;
         this.proxies = new ProxyServers(pids);
     }
@@ -37,10 +40,16 @@ public final class LxcDevices implements LiveDevices {
         change(handle, mount.target(), (process, view) -> mount(process, view, mount));
     }
 
-    /// Mounts disks in a container that is about to start.
-    void mount(long process, List<ContainerSpec.Mount> mounts) {
-        for (var mount : mounts) {
+    /// Mounts the disks and device nodes of a container that is about to start.
+    void mount(long process, ContainerSpec launch) {
+        for (var mount : launch.mounts()) {
             change(process, mount.target(), (same, view) -> mount(same, view, mount));
+        }
+        for (var device : launch.grants().devices()) {
+            change(
+                    process,
+                    device.path(),
+                    (same, view) -> mountNode(launch.handle(), same, view, device));
         }
     }
 
@@ -76,6 +85,51 @@ public final class LxcDevices implements LiveDevices {
     @Override
     public void unmount(String handle, String target) {
         change(handle, target, (process, view) -> view.hide(target));
+    }
+
+    @Override
+    public void addNode(String handle, UnixDevice device) {
+        change(
+                handle,
+                device.path(),
+                (process, view) -> {
+                    try {
+                        nodes.add(handle, device);
+                        mountNode(handle, process, view, device);
+                    } catch (IOException | RuntimeException e) {
+                        nodes.remove(handle, device);
+                        throw e;
+                    }
+                });
+    }
+
+    private void mountNode(String handle, long process, MountView view, UnixDevice device)
+            throws IOException {
+        if (nodes.has(handle, device)) {
+            var node = nodes.own(handle, device, process);
+            places.make(process, device.path(), false);
+            view.showDevice(node, device.path());
+        }
+    }
+
+    @Override
+    public void removeNode(String handle, UnixDevice device) {
+        if (nodes.has(handle, device)) {
+            change(
+                    handle,
+                    device.path(),
+                    (process, view) -> {
+                        // Denies the device first, since the container can obstruct the unmount.
+                        nodes.remove(handle, device);
+                        view.hide(device.path());
+                        places.removeFile(process, device.path());
+                    });
+        }
+    }
+
+    @Override
+    public void loadModules(List<String> names) {
+        names.forEach(ModuleLoader::load);
     }
 
     @Override
@@ -158,6 +212,6 @@ public final class LxcDevices implements LiveDevices {
 
     private static ApiException refused(String target, String why) {
         return new ApiException(
-                500, "The disk at \"%s\" cannot be changed: %s".formatted(target, why));
+                500, "The device at \"%s\" cannot be changed: %s".formatted(target, why));
     }
 }

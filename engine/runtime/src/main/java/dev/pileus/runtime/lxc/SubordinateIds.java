@@ -2,8 +2,11 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
+import dev.pileus.domain.profiles.internal.IdMapping;
 import dev.pileus.runtime.HostFiles;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -186,12 +189,29 @@ record SubordinateIds(Range users, Range groups) {
     private static List<Range> inUse(HostFiles host, String map, Range all) {
         return host.names("proc").stream()
                 .filter(name -> Character.isDigit(name.charAt(0)))
-                .flatMap(process -> host.lines("proc/" + process + "/" + map).stream())
+                .map(process -> host.lines("proc/" + process + "/" + map))
                 .distinct()
-                .map(line -> line.strip().split("\\s+", -1))
-                .map(ids -> new Range(Long.parseLong(ids[1]), Long.parseLong(ids[2]), false))
-                .filter(range -> range.first > all.first || range.end() < all.end())
+                .flatMap(lines -> exclusive(lines, all))
                 .toList();
+    }
+
+    /// Returns the host ranges of one process's map without the shared range, which `raw.idmap` may
+    /// have cut into pieces.
+    private static Stream<Range> exclusive(List<String> map, Range all) {
+        var byOffset = new HashMap<Long, List<Range>>();
+        for (var line : map) {
+            var ids =
+                    Stream.of(line.strip().split("\\s+", -1)).mapToLong(Long::parseLong).toArray();
+            byOffset.computeIfAbsent(ids[1] - ids[0], _ -> new ArrayList<>())
+                    .add(new Range(ids[1], ids[2], false));
+        }
+        if (byOffset.getOrDefault(all.first, List.of()).stream()
+                .anyMatch(piece -> piece.end() >= all.end())) {
+            byOffset.remove(all.first);
+        }
+        return byOffset.values().stream()
+                .flatMap(List::stream)
+                .filter(range -> range.first > all.first || range.end() < all.end());
     }
 
     /// Describes for the log whether the ranges are registered, and if not, how to register them.
@@ -203,9 +223,46 @@ record SubordinateIds(Range users, Range groups) {
     }
 
     /// Returns the `lxc.idmap` configuration lines.
-    List<String> config() {
-        return List.of(
-                "lxc.idmap = u 0 %d %d".formatted(users.first, users.count),
-                "lxc.idmap = g 0 %d %d".formatted(groups.first, groups.count));
+    ///
+    /// @param raw the host IDs that replace some of the container's own
+    /// @throws ApiException 400 if one of those is in the container's own range
+    List<String> config(List<IdMapping> raw) {
+        return Stream.concat(
+                        map(IdMapping.Kind.UID, users, raw), map(IdMapping.Kind.GID, groups, raw))
+                .map(ids ->
+                        "lxc.idmap = %s %d %d %d"
+                                .formatted(
+                                        ids.kind() == IdMapping.Kind.UID ? "u" : "g",
+                                        ids.inside(),
+                                        ids.host(),
+                                        ids.count()))
+                .toList();
+    }
+
+    /// Returns the host ID of the container's root user.
+    long root(List<IdMapping> raw) {
+        return map(IdMapping.Kind.UID, users, raw).findFirst().orElseThrow().host();
+    }
+
+    private static Stream<IdMapping> map(IdMapping.Kind kind, Range own, List<IdMapping> raw) {
+        var passed = raw.stream().filter(ids -> ids.kind() == kind).toList();
+        var rest =
+                gaps(
+                                passed.stream()
+                                        .map(ids -> new Range(ids.inside(), ids.count(), false))
+                                        .toList(),
+                                0,
+                                own.count)
+                        .map(gap -> gap.within(new Range(0, own.count, false)))
+                        .filter(gap -> gap.count > 0)
+                        .map(gap ->
+                                new IdMapping(kind, own.first + gap.first, gap.first, gap.count))
+                        .toList();
+        if (passed.stream().anyMatch(ids -> rest.stream().anyMatch(ids::conflictsWith))) {
+            throw new ApiException(
+                    400, "raw.idmap names a host ID in the container's own range " + own);
+        }
+        return Stream.concat(passed.stream(), rest.stream())
+                .sorted(Comparator.comparingLong(IdMapping::inside));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
 
 /// Creates bind mounts that are not yet attached to any mount point (`open_tree(2)`, Linux 5.12).
 final class DetachedMount {
@@ -36,7 +37,7 @@ final class DetachedMount {
     static Descriptor of(Descriptor source, long attributes, int users) throws IOException {
         var mount = new Descriptor(source.whileOpen(arena -> copy(arena, source.number(), "")));
         try {
-            mount.whileOpen(arena -> change(arena, mount.number(), "", attributes, users));
+            mount.whileOpen(arena -> change(arena, mount.number(), "", attributes, 0, users));
             return mount;
         } catch (IOException e) {
             mount.close();
@@ -51,6 +52,18 @@ final class DetachedMount {
         }
     }
 
+    /// Clones a device node so that it can be opened, even if its own mount has `nodev`.
+    static Descriptor ofDevice(Path node) throws IOException {
+        var mount = at(node.toString());
+        try {
+            mount.whileOpen(arena -> change(arena, mount.number(), "", 0, NO_DEVICES, 0));
+            return mount;
+        } catch (IOException e) {
+            mount.close();
+            throw e;
+        }
+    }
+
     /// Clones the mount at a path in the current thread's mount namespace, with its attributes.
     static Descriptor at(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
@@ -61,7 +74,7 @@ final class DetachedMount {
     /// Makes the mounts below a path private, so that this thread's later mounts do not propagate.
     static void isolate(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            change(arena, AT_FDCWD, place, 0, 0);
+            change(arena, AT_FDCWD, place, 0, 0, 0);
         }
     }
 
@@ -73,10 +86,12 @@ final class DetachedMount {
                 OPEN_TREE_CLONE | O_CLOEXEC | AT_RECURSIVE | AT_EMPTY_PATH);
     }
 
-    private static long change(Arena arena, int from, String path, long attributes, int users)
+    private static long change(
+            Arena arena, int from, String path, long attributes, long cleared, int users)
             throws IOException {
         var wanted = arena.allocate(ATTRIBUTES);
         wanted.setAtIndex(ValueLayout.JAVA_LONG, 0, attributes);
+        wanted.setAtIndex(ValueLayout.JAVA_LONG, 1, cleared);
         wanted.setAtIndex(ValueLayout.JAVA_LONG, 2, MS_PRIVATE);
         wanted.setAtIndex(ValueLayout.JAVA_LONG, 3, users);
         return Libc.MOUNT_SETATTR.call(

@@ -1,5 +1,9 @@
 package dev.pileus.runtime.posix;
 
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// The kind and numbers of a device node.
@@ -22,6 +26,32 @@ public record DeviceNumber(boolean block, long major, long minor) {
                                 (device >> 8) & 0xfff,
                                 (device & 0xff) | ((device >> 12) & 0xfff00)))
                 : Optional.empty();
+    }
+
+    /// Reads a node of the host; empty if the path is missing or no device.
+    public static Optional<DeviceNumber> of(Path node) throws IOException {
+        return Files.exists(node)
+                ? decode(
+                        (int) Files.getAttribute(node, "unix:mode"),
+                        (long) Files.getAttribute(node, "unix:rdev"))
+                : Optional.empty();
+    }
+
+    /// Creates a node of this device on the host, without any permissions.
+    public void makeNode(Path node) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            Libc.MKNODAT.call(
+                    SuspendedThread.AT_FDCWD,
+                    arena.allocateFrom(node.toString()),
+                    mode(0),
+                    encode());
+        }
+    }
+
+    /// Returns the notation of the devices cgroup, such as `c 1:3`.
+    @Override
+    public String toString() {
+        return (block ? "b " : "c ") + major + ":" + minor;
     }
 
     int mode(int permissions) {

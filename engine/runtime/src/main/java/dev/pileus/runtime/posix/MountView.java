@@ -63,6 +63,13 @@ public final class MountView implements AutoCloseable {
         }
     }
 
+    /// Bind-mounts a device node of the host at an existing mount point.
+    public void showDevice(Path node, String target) throws IOException {
+        try (var mount = DetachedMount.ofDevice(node)) {
+            inside(arena -> move(arena, mount, target));
+        }
+    }
+
     /// Attaches a detached mount at a path in the current thread's mount namespace.
     static long move(Arena arena, Descriptor mount, String place) throws IOException {
         return Libc.MOVE_MOUNT.call(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
+import dev.pileus.domain.profiles.internal.IdMapping;
 import dev.pileus.runtime.FakeHost;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +54,7 @@ class SubordinateIdsTest {
                         .file("proc/self/uid_map", ALL_IDS)
                         .file("proc/self/gid_map", ALL_IDS);
         var ids = SubordinateIds.of(host.files());
-        assertThat(ids.config())
+        assertThat(ids.config(List.of()))
                 .containsExactly(
                         "lxc.idmap = u 0 1000000 1000000000", "lxc.idmap = g 0 1000000 1000000000");
         assertThat(ids.origin()).contains("not registered", "root:1000000:1000000000");
@@ -61,7 +63,7 @@ class SubordinateIdsTest {
     @Test
     void choosesUsersAndGroupsByTheirOwnFiles() {
         var host = host("root:100000:65536", ALL_IDS).file("etc/subgid", "root:300000:70000");
-        assertThat(SubordinateIds.of(host.files()).config())
+        assertThat(SubordinateIds.of(host.files()).config(List.of()))
                 .containsExactly("lxc.idmap = u 0 100000 65536", "lxc.idmap = g 0 300000 70000");
     }
 
@@ -112,9 +114,37 @@ class SubordinateIdsTest {
                 .hasMessageContaining("/etc/subuid");
     }
 
+    @Test
+    void cutsPassedIdsOutOfTheRange() {
+        var ids = SubordinateIds.of(host("root:100000:65536", "0 0 2000000").files());
+        var raw = IdMapping.parse("uid 7 70000\nuid 1000 0\ngid 50-51 10-11\ngid 60 12");
+        assertThat(ids.config(raw))
+                .map(line -> line.replace("lxc.idmap = ", ""))
+                .containsExactly(
+                        "u 0 1000 1",
+                        "u 1 100001 65535",
+                        "u 70000 7 1",
+                        "g 0 100000 10",
+                        "g 10 50 2",
+                        "g 12 60 1",
+                        "g 13 100013 65523");
+        assertThat(ids.root(raw)).isEqualTo(1000);
+        assertThatThrownBy(() -> ids.config(IdMapping.parse("uid 100005 6")))
+                .hasMessageContaining("own range 100000-165535");
+    }
+
+    @Test
+    void aSharedRangeInPiecesLeavesRoomForIsolatedContainers() {
+        var host =
+                host("root:1000000:1000000", "0 0 2000000")
+                        .file("proc/2/uid_map", "0 1000000 1000\n1000 1000 1\n1001 1001001 998999");
+        assertThat(isolated(SubordinateIds.of(host.files()), host, 0, 0))
+                .isEqualTo("lxc.idmap = u 0 1065536 65536");
+    }
+
     private static String isolated(SubordinateIds ids, FakeHost host, long first, long count) {
         return ids.isolated(new ContainerSpec.Ids(true, first, count), host.files())
-                .config()
+                .config(List.of())
                 .getFirst();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.StockClients;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -96,9 +97,114 @@ class InstanceKeysIT {
     }
 
     @Test
+    void keysOfOtherObjectsAreAcceptedOnlyWhenTheyAskForNothing() {
+        incus("storage volume create default keys");
+        for (var set :
+                List.of(
+                        "config set acme.agree_tos=",
+                        "storage set default rsync.compression=",
+                        "storage volume set default keys security.shared=")) {
+            incus(set + "false");
+            refuses("not supported", set + "true");
+        }
+        refuses("not supported", "project set default network.hwaddr_pattern=x");
+        refuses("not supported", "network create unmade ipv6.ra=false");
+    }
+
+    @Test
+    void manualSnapshotsOfVolumesExpire() {
+        incus("storage volume create default brief snapshots.expiry.manual=500y");
+        incus("storage volume snapshot create default brief s");
+        assertThat(incus("storage volume snapshot show default brief s"))
+                .contains("expires_at: 25");
+    }
+
+    @Test
+    void aMappedUserOwnsItsFilesOnTheHost() throws IOException {
+        var home = Files.createDirectory(folder.resolve("mapped"));
+        Files.setAttribute(home, "unix:uid", 1234);
+        Files.setAttribute(home, "unix:gid", 1234);
+        server.incus("launch", "busybox", "c1", "-q", "-c", "raw.idmap=both 1234 1000");
+        incus("config device add c1 home disk path=/mnt source=" + home);
+        incus("exec c1 --user 1000 --group 1000 -- busybox touch /mnt/a");
+        assertThat(Files.getAttribute(home.resolve("a"), "unix:uid")).isEqualTo(1234);
+        server.incus("config", "set", "c1", "raw.idmap=both 1234 0");
+        incus("restart c1 -f");
+        assertThat(sh("stat -c %u /mnt/a /bin /dev/incus/sock | uniq")).isEqualTo("0");
+    }
+
+    /// No driver has the major number 60, so opening it tells whether the cgroup allows it.
+    @Test
+    void deviceNodesComeAndGoWhileRunning() {
+        incus("init busybox c1 -q");
+        incus(
+                "config device add c1 z unix-char source=/dev/zero path=/dev/sub/z uid=5 gid=6 mode=0640");
+        incus("config device add c1 a unix-block path=/dev/a major=60 minor=300");
+        incus("config device add c1 absent unix-char path=/dev/absent required=false");
+        incus("start c1");
+        assertThat(sh("stat -c '%u %g %a' /dev/sub/z; head -c 3 /dev/sub/z | wc -c"))
+                .isEqualTo("5 6 640\n3");
+        incus("config device add c1 b unix-block path=/dev/b major=60 minor=300");
+        incus("config device add c1 c unix-char path=/dev/c major=60 minor=301");
+        assertThat(sh("cat /dev/c")).contains("No such device");
+        sh("touch /kept; mount --bind /dev/a /kept");
+        server.member.restart();
+        incus("config device remove c1 a z absent");
+        assertThat(sh("cat /kept")).contains("No such device");
+        assertThat(sh("ls /dev/sub; head -c 3 /dev/zero | wc -c")).isEqualTo("3");
+        incus("config device set c1 b minor=302");
+        assertThat(sh("cat /kept")).contains("not permitted");
+        refuses("has no block device", "config device set c1 b minor= source=/dev/zero");
+        assertThat(sh("stat -c %T /dev/b; cat /dev/b"))
+                .startsWith("12e")
+                .contains("No such device");
+    }
+
+    @Test
+    void aMissingKernelModuleFailsTheChangeAndTheStart() {
+        var refusal = "Failed to load kernel module \"pileus_none\"";
+        incus("launch busybox c1 -q");
+        refuses(refusal, "config set c1 linux.kernel_modules=pileus_none");
+        refuses(refusal, "launch busybox c2 -c linux.kernel_modules=pileus_none");
+    }
+
+    @Test
+    void aRestrictedProjectRefusesMoreRightsOnEveryWay() {
+        var key = "security.syscalls.intercept.mknod";
+        var refusal = "interception is forbidden";
+        var archive = folder.resolve("wide.tar");
+        incus(
+                "project create tight -c features.images=false -c restricted=true -c restricted.snapshots=allow");
+        incus("profile device add default root disk path=/ pool=default --project tight");
+        refuses(refusal, "profile set default " + key + "=true --project tight");
+        incus("init --empty wide -q -c " + key + "=true");
+        incus("snapshot create wide s");
+        incus("export wide " + archive);
+        refuses(refusal, "import " + archive + " --project tight");
+        refuses(refusal, "copy wide wide --target-project tight");
+        refuses(refusal, "move wide wide --target-project tight");
+        incus("config unset wide " + key);
+        incus("copy wide wide --target-project tight");
+        refuses(refusal, "snapshot restore wide s --project tight");
+        refuses(refusal, "copy wide/s other --project tight");
+    }
+
+    private static String incus(String words) {
+        return server.incus(words.split(" ", -1));
+    }
+
+    private static void refuses(String text, String words) {
+        server.refuses(text, words.split(" ", -1));
+    }
+
+    private static String sh(String script) {
+        return server.incus("exec", "c1", "--", "sh", "-c", "exec 2>&1; " + script + "; true");
+    }
+
+    @Test
     void theOthersAreRefusedOnEveryWay() {
-        var key = "raw.idmap=both 0 0";
-        var refusal = "Configuration key \"raw.idmap\" is not supported by this server";
+        var key = "raw.seccomp=2";
+        var refusal = "Configuration key \"raw.seccomp\" is not supported by this server";
         server.incus("init", "busybox", "plain", "-q");
         server.refuses(refusal, "init", "busybox", "other", "-c", key);
         server.refuses(refusal, "copy", "plain", "other", "-c", key);

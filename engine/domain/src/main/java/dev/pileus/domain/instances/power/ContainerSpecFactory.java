@@ -12,6 +12,8 @@ import dev.pileus.domain.networks.NicNetworks;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
+import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -80,7 +82,10 @@ public final class ContainerSpecFactory {
         var unprivileged = !instance.flag("security.privileged");
         return new ContainerSpec.Grants(
                 unprivileged && instance.flag(InstanceOptions.MKNOD),
-                unprivileged && instance.flag(InstanceOptions.SETXATTR));
+                unprivileged && instance.flag(InstanceOptions.SETXATTR),
+                IdMapping.parse(instance.setting(IdMapping.KEY)),
+                InstanceOptions.kernelModules(instance.expandedConfig()),
+                UnixDevice.all(instance.expandedDevices()));
     }
 
     private static ContainerSpec.Ids ids(StoredInstance instance) {

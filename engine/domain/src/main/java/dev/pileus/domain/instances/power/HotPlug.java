@@ -6,6 +6,8 @@ import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.rules.DiskSources;
 import dev.pileus.domain.profiles.Devices;
+import dev.pileus.domain.profiles.InstanceOptions;
+import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hot-plugs disks, NICs and proxies so that running instances match their devices, for
+/// Hot-plugs disks, nodes, NICs and proxies so that running instances match their devices, for
 /// [InstanceRunner]. Thread-safe.
 final class HotPlug {
     private static final Logger LOG = LoggerFactory.getLogger(HotPlug.class);
@@ -122,6 +124,10 @@ final class HotPlug {
         // done so.
         adopt(instance);
         var before = before(instance);
+        var modules = InstanceOptions.kernelModules(instance.expandedConfig());
+        if (!InstanceOptions.kernelModules(before.expandedConfig()).containsAll(modules)) {
+            live.loadModules(modules);
+        }
         var undo = new ArrayDeque<Runnable>();
         try {
             detachRemoved(before, instance, undo);
@@ -140,6 +146,10 @@ final class HotPlug {
                 live.closeProxy(handle, proxy);
                 undo.push(() -> openProxy(before, proxy));
             }
+        }
+        for (var node : nodesOnlyIn(before, after)) {
+            live.removeNode(handle, node);
+            undo.push(() -> live.addNode(handle, node));
         }
         for (var disk : DiskSources.names(before.expandedDevices()).reversed()) {
             if (!isSame(before, after, disk)) {
@@ -164,6 +174,10 @@ final class HotPlug {
                 undo.push(() -> live.unmount(handle, path(after, disk)));
             }
         }
+        for (var node : nodesOnlyIn(after, before)) {
+            live.addNode(handle, node);
+            undo.push(() -> live.removeNode(handle, node));
+        }
         for (var nic : Devices.names("nic", after.expandedDevices())) {
             if (!isSame(before, after, nic)) {
                 var interfaceAfter = launches.nic(after, nic);
@@ -178,6 +192,13 @@ final class HotPlug {
                 undo.push(() -> live.closeProxy(handle, proxy));
             }
         }
+    }
+
+    private static List<UnixDevice> nodesOnlyIn(StoredInstance one, StoredInstance other) {
+        var others = UnixDevice.all(other.expandedDevices());
+        return UnixDevice.all(one.expandedDevices()).stream()
+                .filter(node -> !others.contains(node))
+                .toList();
     }
 
     private void mount(StoredInstance instance, String disk) {

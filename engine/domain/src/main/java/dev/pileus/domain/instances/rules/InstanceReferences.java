@@ -129,6 +129,11 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
             }
 
             @Override
+            public void checkRestrictions(StoredProject owner, ProfileUpdate wanted) {
+                Restrictions.of(owner).checkProfile(wanted.config(), wanted.devices());
+            }
+
+            @Override
             public Batch checkChange(Reader reader, long profile, ProfileUpdate wanted) {
                 return ProfileChange.check(reader, profile, wanted);
             }
