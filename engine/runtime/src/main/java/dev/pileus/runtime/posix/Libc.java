@@ -11,6 +11,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemoryLayout.PathElement;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
@@ -109,8 +110,16 @@ enum Libc {
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = STATE.varHandle(PathElement.groupElement("errno"));
 
+    /// Loaded with this class, since a function's first call may be in a container's mount
+    /// namespace.
+    private static final SymbolLookup LIBRARY = Linker.nativeLinker().defaultLookup();
+
     private final String function;
-    private final MethodHandle handle;
+
+    @SuppressWarnings("ImmutableEnumChecker") // immutable, but not annotated
+    private final FunctionDescriptor descriptor;
+
+    private final int fixed;
 
     /// The function's method handle, adapted to `(MemorySegment, Object[])long`. Created at the
     /// first call, not at startup.
@@ -121,23 +130,26 @@ enum Libc {
         this(function, result, -1, parameters);
     }
 
-    /// Links a function of the C library, which may be variadic.
+    /// Declares a function of the C library, which may be variadic.
     ///
     /// @param fixed how many parameters come before `...`, -1 when there is none
-    @SuppressWarnings("restricted") // to call into the C library is what this class is for
+
     Libc(String function, MemoryLayout result, int fixed, MemoryLayout... parameters) {
         this.function = function;
+        this.descriptor = FunctionDescriptor.of(result, parameters);
+        this.fixed = fixed;
+    }
+
+    @SuppressWarnings("restricted") // to call into the C library is what this class is for
+    private MethodHandle link() {
         var linker = Linker.nativeLinker();
         var errno = Linker.Option.captureCallState("errno");
-        this.handle =
-                linker.downcallHandle(
-                        linker.defaultLookup().findOrThrow(function),
-                        FunctionDescriptor.of(result, parameters),
-                        fixed < 0
-                                ? new Linker.Option[] {errno}
-                                : new Linker.Option[] {
-                                    errno, Linker.Option.firstVariadicArg(fixed)
-                                });
+        return linker.downcallHandle(
+                LIBRARY.findOrThrow(function),
+                descriptor,
+                fixed < 0
+                        ? new Linker.Option[] {errno}
+                        : new Linker.Option[] {errno, Linker.Option.firstVariadicArg(fixed)});
     }
 
     /// Calls a function that returns -1 on failure and sets `errno`.
@@ -174,7 +186,7 @@ enum Libc {
         var adapted = spreader;
         if (adapted == null) {
             adapted =
-                    handle.asSpreader(Object[].class, handle.type().parameterCount() - 1)
+                    link().asSpreader(Object[].class, descriptor.argumentLayouts().size())
                             .asType(
                                     MethodType.methodType(
                                             long.class, MemorySegment.class, Object[].class));
