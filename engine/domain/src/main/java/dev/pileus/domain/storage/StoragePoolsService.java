@@ -6,6 +6,7 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.base.internal.ExpiringValue;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
@@ -22,6 +23,8 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,8 @@ import java.util.stream.Collectors;
 /// by many threads.
 public final class StoragePoolsService implements LocalPools {
     private final ActivePools active = new ActivePools();
+    private final ExpiringValue<List<PoolDriver>> available =
+            new ExpiringValue<>(InstantSource.system(), Duration.ofSeconds(1));
     private final List<PoolDriver> drivers;
     private final Database database;
     private final ThisMember self;
@@ -83,9 +88,11 @@ public final class StoragePoolsService implements LocalPools {
         });
     }
 
-    /// Returns the drivers that work on this member's host.
+    /// Returns the drivers that work on this member's host. The answer may be a second old, since
+    /// finding it takes about a hundred system calls and every client asks for it first.
     public List<PoolDriver> availableDrivers() {
-        return drivers.stream().filter(driver -> driver.obstacle().isEmpty()).toList();
+        return available.get(
+                () -> drivers.stream().filter(driver -> driver.obstacle().isEmpty()).toList());
     }
 
     /// Returns the drivers of the pools that this member has used since it started, else `dir`.

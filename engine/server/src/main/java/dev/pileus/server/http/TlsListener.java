@@ -1,6 +1,7 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.ExpiringValue;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.config.ListenAddress;
 import dev.pileus.domain.config.Listener;
@@ -9,6 +10,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -23,6 +25,7 @@ public final class TlsListener implements Listener {
     private final ConnectionLimits.Numbers most;
     private String address = "";
     private @Nullable ServerConnector connector;
+    private ExpiringValue<List<String>> reachable = unknownAddresses();
 
     public TlsListener(HttpServer server, TlsContext tls) {
         this(server, tls, ConnectionLimits.Numbers.USUAL);
@@ -42,6 +45,7 @@ public final class TlsListener implements Listener {
         if (next.equals(address)) {
             return;
         }
+        reachable = unknownAddresses();
         if (next.isEmpty()) {
             stop();
             return;
@@ -60,9 +64,16 @@ public final class TlsListener implements Listener {
 
     /// Returns the `host:port` addresses listened on: several for a wildcard, none while stopped.
     public synchronized List<String> addresses() {
-        return connector == null
-                ? List.of()
-                : HostAddresses.reachable(address, connector.getLocalPort());
+        return reachable.get(() ->
+                connector == null
+                        ? List.of()
+                        : HostAddresses.reachable(address, connector.getLocalPort()));
+    }
+
+    /// Keeps the addresses for a second: `GET /1.0` shows them, and a wildcard needs a listing of
+    /// all interfaces, of which each running instance adds one.
+    private static ExpiringValue<List<String>> unknownAddresses() {
+        return new ExpiringValue<>(InstantSource.system(), Duration.ofSeconds(1));
     }
 
     /// Binds the new address before closing the old one. If they conflict on the same port, closes

@@ -45,6 +45,7 @@ public final class ServerRoutes implements Routes {
     private final ResourcesService resources;
     private final StoragePoolsService pools;
     private final TargetForwarding forwarding;
+    private volatile @Nullable Rendered last;
 
     /// Creates the routes of `/`, `/1.0` and `/1.0/resources`.
     ///
@@ -91,9 +92,18 @@ public final class ServerRoutes implements Routes {
         var caller = request.caller();
         var face = ProductIdentity.towards(request.header("User-Agent"));
         var shown = caller.isUnrestricted() ? config.shown() : Map.<String, String>of();
-        return ApiResponse.editable(
-                document(values(shown, face), caller, environment(face, request.project())), shown);
+        var document = document(values(shown, face), caller, environment(face, request.project()));
+        var rendered = last;
+        if (rendered == null || !rendered.document().equals(document)) {
+            var json = new RawValue(new SerializedString(JsonCodec.text(document)));
+            rendered = new Rendered(document, ApiResponse.editable(json, shown));
+            last = rendered;
+        }
+        return rendered.response();
     }
+
+    /// A server document with its JSON and ETag, which are reused for as long as it stays equal.
+    private record Rendered(ServerDocument document, ApiResponse response) {}
 
     private ApiResponse replace(Request request) {
         config.replace(request.document(Body.class).texts(), request::requireVersion);
