@@ -219,8 +219,11 @@ final class ApiResponseWriter {
 
         private static boolean isRead(Request request) {
             var body = Request.asInputStream(request);
-            var buffer = new byte[CHUNK];
             try {
+                if (body.read() < 0) {
+                    return true;
+                }
+                var buffer = new byte[CHUNK];
                 for (var read = 0L; read < LIMIT; ) {
                     var count = body.read(buffer);
                     if (count < 0) {

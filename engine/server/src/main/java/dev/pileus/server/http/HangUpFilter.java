@@ -22,7 +22,8 @@ public final class HangUpFilter extends TurboFilter {
             @Nullable String format,
             Object @Nullable [] parameters,
             @Nullable Throwable thrown) {
-        return logger.getName().startsWith(JETTY) && isHangUp(thrown)
+        // Tests the exception first: this runs for each of Jetty's many checks of its log level.
+        return isHangUp(thrown) && logger.getName().startsWith(JETTY)
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
     }
