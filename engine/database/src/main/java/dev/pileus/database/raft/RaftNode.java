@@ -3,6 +3,7 @@ package dev.pileus.database.raft;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.PeerRpcType.Appenders;
 import dev.pileus.database.raft.Proposers.Submission;
+import dev.pileus.database.raft.ratis.CommitSignal;
 import dev.pileus.database.raft.ratis.LogWriter;
 import dev.pileus.database.raft.ratis.PauseMonitor;
 import dev.pileus.database.raft.ratis.TornTail;
@@ -92,8 +93,7 @@ final class RaftNode implements AutoCloseable {
             var folder = new DatabaseFolder(settings.folder());
             TornTail.cut(folder.raft(group), folder.root(), () -> replica.position().getIndex());
             var node = new RaftNode(settings, group, replica, links, events, start);
-            node.server.start();
-            PauseMonitor.stop(node.server);
+            node.startServer();
             return node;
         } catch (IOException | RuntimeException e) {
             throw new DatabaseException(
@@ -218,9 +218,14 @@ final class RaftNode implements AutoCloseable {
         resting = true;
         end();
         server = build(Start.REJOIN);
-        server.start();
+        startServer();
         resting = false;
+    }
+
+    private void startServer() throws IOException {
+        server.start();
         PauseMonitor.stop(server);
+        CommitSignal.install(division());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.pileus.database.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -8,8 +9,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Example;
+import dev.pileus.database.raft.ratis.CommitSignal;
 import dev.pileus.database.raft.ratis.LogWriter;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/// Fails when another Ratis needs another `LogWriter`, or none any more.
+/// Fails when another Ratis needs another `LogWriter` or `CommitSignal`, or none any more.
 class LogWriterIT {
     @TempDir Path folder;
 
@@ -43,6 +46,17 @@ class LogWriterIT {
     void stopRecording() {
         logger.setLevel(null);
         logger.detachAppender(appender);
+    }
+
+    @Test
+    void ratisWaitsForCommitsOnOurSignal() throws Exception {
+        try (var _ = TestGroup.voters(folder, 1)) {
+            await().until(() ->
+                    Thread.getAllStackTraces().values().stream()
+                            .flatMap(Arrays::stream)
+                            .anyMatch(frame ->
+                                    frame.getClassName().equals(CommitSignal.class.getName())));
+        }
     }
 
     /// The writer's own poll ends it first in a few stops, by chance.

@@ -2,7 +2,6 @@ package dev.pileus.database.raft.ratis;
 
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.Condition;
@@ -29,8 +28,8 @@ public final class LogWriter {
     public void endWithServer() {
         var deadline = Deadline.in(TIMEOUT);
         try {
-            var worker = get(log, "fileLogWorker");
-            while ((boolean) get(worker, "running") || !endIdle(worker)) {
+            var worker = PrivateFields.get(log, "fileLogWorker");
+            while ((boolean) PrivateFields.get(worker, "running") || !endIdle(worker)) {
                 if (deadline.passed() || !Retry.pause(Duration.ofMillis(1))) {
                     return;
                 }
@@ -43,12 +42,12 @@ public final class LogWriter {
     /// Interrupts the thread if it waits on its empty queue, and returns whether it is ending.
     /// Holding the queue's lock keeps it from starting a write meanwhile.
     private static boolean endIdle(Object worker) throws ReflectiveOperationException {
-        var threads = (ExecutorService) get(worker, "workerThreadExecutor");
-        var queue = get(worker, "queue");
-        var lock = (ReentrantLock) get(queue, "lock");
+        var threads = (ExecutorService) PrivateFields.get(worker, "workerThreadExecutor");
+        var queue = PrivateFields.get(worker, "queue");
+        var lock = (ReentrantLock) PrivateFields.get(queue, "lock");
         lock.lock();
         try {
-            boolean idle = lock.hasWaiters((Condition) get(queue, "notEmpty"));
+            boolean idle = lock.hasWaiters((Condition) PrivateFields.get(queue, "notEmpty"));
             if (idle) {
                 threads.shutdownNow();
                 LOG.debug("Interrupted the idle log writer");
@@ -57,11 +56,5 @@ public final class LogWriter {
         } finally {
             lock.unlock();
         }
-    }
-
-    private static Object get(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 }

@@ -17,9 +17,7 @@ public final class PauseMonitor {
     /// Ends the monitor's thread. Must be called after the server has started.
     public static void stop(RaftServer server) {
         try {
-            var field = server.getClass().getDeclaredField("pauseMonitor");
-            field.setAccessible(true);
-            ((JvmPauseMonitor) field.get(server)).stop();
+            ((JvmPauseMonitor) PrivateFields.get(server, "pauseMonitor")).stop();
         } catch (ReflectiveOperationException e) {
             LOG.debug("Cannot stop the pause monitor of this Ratis", e);
         }

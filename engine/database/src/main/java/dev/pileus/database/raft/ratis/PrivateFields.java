@@ -1,0 +1,23 @@
+package dev.pileus.database.raft.ratis;
+
+import java.lang.reflect.Field;
+
+/// Accesses the fields of Ratis' objects for which it has no API.
+final class PrivateFields {
+
+    private PrivateFields() {}
+
+    static Object get(Object owner, String name) throws ReflectiveOperationException {
+        return field(owner, name).get(owner);
+    }
+
+    static void set(Object owner, String name, Object value) throws ReflectiveOperationException {
+        field(owner, name).set(owner, value);
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        var field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+}
