@@ -273,12 +273,6 @@
         <artifactId>ratis-server</artifactId>
         <version>${ratis.version}</version>
       </dependency>
-      <!-- Ratis asks for one implementation of its metrics to be there -->
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
 
       <!-- the window -->
       <dependency>

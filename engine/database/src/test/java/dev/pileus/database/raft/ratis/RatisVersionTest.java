@@ -2,6 +2,7 @@ package dev.pileus.database.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,11 @@ class RatisVersionTest {
         var server = Class.forName("org.apache.ratis.server.impl.RaftServerProxy");
         assertThat(server.getDeclaredField("pauseMonitor").getType())
                 .isEqualTo(JvmPauseMonitor.class);
+    }
+
+    @Test
+    void itsMetricsAreDiscarded() {
+        assertThat(MetricRegistries.global()).isInstanceOf(NoMetrics.class);
     }
 
     @Test
