@@ -16,6 +16,7 @@ import dev.pileus.domain.options.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -96,6 +97,25 @@ public final class MembersService {
     ///   again after a concurrent write
     /// @throws ApiException 400 if a value is invalid, 404 if there is no such member
     public void update(String name, Function<ClusterMember, MemberUpdate> change) {
+        update(name, change, (revision, _) -> revision.next());
+    }
+
+    /// Works as [#update] for new fields that do not depend on the present ones, as in a `PUT`
+    /// without an ETag. Concurrent replacements conflict only over groups, which are written as a
+    /// difference.
+    public void replace(String name, Function<ClusterMember, MemberUpdate> change) {
+        update(
+                name,
+                change,
+                (revision, member) ->
+                        GroupMembership.unchanged(member.id(), member.groups())
+                                .and(revision.overwrite()));
+    }
+
+    private void update(
+            String name,
+            Function<ClusterMember, MemberUpdate> change,
+            BiFunction<Revision, Member, Batch> guard) {
         // Reads the database roles and the offline threshold before the transaction, which must not
         // block.
         var roles = databaseRoles.get();
@@ -106,9 +126,9 @@ public final class MembersService {
             var member = MembersReader.known(accepted(upgrade), name);
             var current = new MemberView(upgrade, roles, liveness, threshold).shown(member);
             var wanted = change.apply(current);
-            var batch = Batch.builder().add(batch(reader, member, current, wanted));
-            revision.map(Revision::next).ifPresent(batch::add);
-            return batch.build();
+            return revision.map(read -> guard.apply(read, member))
+                    .orElse(Batch.empty())
+                    .and(batch(reader, member, current, wanted));
         });
         events.publish(LifecycleEvent.of("cluster-member-updated", url(name)));
     }
