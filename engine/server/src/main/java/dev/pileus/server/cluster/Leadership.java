@@ -18,6 +18,11 @@ import org.slf4j.LoggerFactory;
 final class Leadership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /// The pause of a member that does not lead; [#wake] ends it after an election.
+    private static final Duration FOLLOWING = Duration.ofSeconds(5);
+
     private final BooleanSupplier leads;
     private final LongSupplier own;
     private final Heartbeats heartbeats;
@@ -59,13 +64,14 @@ final class Leadership implements AutoCloseable {
 
     private void run() {
         while (!closed) {
-            var pause = Duration.ofSeconds(1);
+            var pause = RETRY;
             try {
                 if (leads.getAsBoolean()) {
                     round();
                     pause = heartbeats.interval();
                 } else {
                     heartbeats.standDown();
+                    pause = FOLLOWING;
                 }
             } catch (RuntimeException e) {
                 LOG.warn("A round of the leader failed: {}", e.getMessage());

@@ -63,7 +63,13 @@ public final class UpgradeGate implements AutoCloseable {
             this.reason = Optional.of(STARTING);
         }
         this.task = CoalescingTask.start("upgrade", this::follow);
-        this.table = peers.database().watch(TableListener.of(Set.of("nodes"), task::ask));
+        this.table = peers.database().watch(TableListener.of(Set.of("nodes"), this::recheck));
+    }
+
+    private void recheck() {
+        if (!open) {
+            task.ask();
+        }
     }
 
     /// Creates the gate, which is open at once if the local replica has this program's schema.
