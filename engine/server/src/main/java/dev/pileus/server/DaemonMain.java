@@ -42,6 +42,7 @@ public final class DaemonMain {
 
     private static void run(DaemonOptions options) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger("dev.pileus")).setLevel(options.logLevel());
+        Preloading.start();
         Umask.setUsual();
         var daemon = Daemon.start(options);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(daemon::stop));

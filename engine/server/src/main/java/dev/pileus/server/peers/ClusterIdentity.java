@@ -20,20 +20,27 @@ import java.util.TreeSet;
 public final class ClusterIdentity {
     private final IdentityFiles files;
 
+    /// The identity in the files, kept because checking that its key fits takes a signature.
+    private Optional<ClientIdentity> loaded = Optional.empty();
+
     ClusterIdentity(Path stateDirectory) {
         this.files = IdentityFiles.named(stateDirectory, "cluster");
     }
 
-    Optional<ClientIdentity> load() {
+    synchronized Optional<ClientIdentity> load() {
         try {
-            return files.exist() ? Optional.of(files.load()) : Optional.empty();
+            if (loaded.isEmpty() && files.exist()) {
+                loaded = Optional.of(files.load());
+            }
+            return loaded;
         } catch (IdentityException e) {
             throw new UncheckedIOException(
                     new IOException("the cluster's certificate cannot be used: " + e.getMessage()));
         }
     }
 
-    public void save(ClientIdentity identity) {
+    public synchronized void save(ClientIdentity identity) {
+        loaded = Optional.empty();
         try {
             files.saveInSharedDirectory(identity);
         } catch (IOException e) {
@@ -41,7 +48,8 @@ public final class ClusterIdentity {
         }
     }
 
-    public void delete() {
+    public synchronized void delete() {
+        loaded = Optional.empty();
         try {
             Files.deleteIfExists(files.certificate());
             Files.deleteIfExists(files.key());
