@@ -54,6 +54,12 @@ public final class BenchMain implements Runnable {
     @Option(names = "--moves", description = "only the downtime of Debian in a move on btrfs")
     private boolean moves;
 
+    @Option(names = "--restarts", description = "only restarts, and the loss of the leader")
+    private boolean restarts;
+
+    @Option(names = "--evacuations", description = "only evacuating and restoring a member")
+    private boolean evacuations;
+
     @Option(
             names = "--seconds",
             paramLabel = "N",
@@ -82,12 +88,15 @@ public final class BenchMain implements Runnable {
     @Override
     public void run() {
         var results = new Results();
-        var everything = !starts && !rates && !btrfs && !moves;
+        var everything = !starts && !rates && !btrfs && !moves && !restarts && !evacuations;
         if (everything || starts) {
             repeat("Starts", new Starts(results)::measure, out);
         }
         if (everything || rates) {
             repeat("Rates", new Rates(results, out, Duration.ofSeconds(seconds))::measure, out);
+        }
+        if (everything || restarts) {
+            repeat("Restarts", new Restarts(results)::measure, out);
         }
         if (everything || btrfs) {
             new BtrfsLaunches(results, out).run(only, rounds);
@@ -95,13 +104,13 @@ public final class BenchMain implements Runnable {
         if (everything || moves) {
             new MoveDowntime(results, out).run(only, rounds);
         }
-        if (everything) {
-            race(results);
+        if (everything || evacuations) {
+            race(results, everything);
         }
         out.println();
         out.print(new Table(results).text());
         out.println();
-        out.print(Rates.ratios(results));
+        out.print(results.ratios(MeasuredProduct.PILEUS.title(), MeasuredProduct.INCUS.title()));
         out.flush();
     }
 
@@ -118,15 +127,17 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    private void race(Results results) {
+    private void race(Results results, boolean withLists) {
         try (var field = Contenders.of(only, out)) {
             out.printf("Preparing %d running containers on each.%n", containers);
             field.each(contender -> contender.launch(containers));
             new Rounds(field, results, rounds, out).run(Benchmark.maintenance());
-            field.each(contender -> contender.remove(containers));
-            out.printf("Preparing %d stopped instances on each.%n", instances);
-            field.each(contender -> contender.define(instances));
-            new Rounds(field, results, rounds, out).run(Benchmark.lists());
+            if (withLists) {
+                field.each(contender -> contender.remove(containers));
+                out.printf("Preparing %d stopped instances on each.%n", instances);
+                field.each(contender -> contender.define(instances));
+                new Rounds(field, results, rounds, out).run(Benchmark.lists());
+            }
         }
     }
 

@@ -13,7 +13,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +21,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Measures request rates of three members right after they have formed a cluster, and then their
-/// idle CPU use. Writes and reads each get a new cluster, and only one cluster runs at a time.
+/// Measures the idle CPU use, the memory and the request rates of three members right after they
+/// have formed a cluster. Idling, writes and reads each get a new cluster, one at a time.
 ///
 /// @param period how long each cluster is under load
 record Rates(Results results, PrintWriter out, Duration period) {
@@ -32,6 +31,7 @@ record Rates(Results results, PrintWriter out, Duration period) {
     static final String READS = "GET /1.0, 1 client";
     static final String PARALLEL_READS = "GET /1.0, 8 clients";
     static final String IDLE = "idle member, of a core";
+    static final String FIRST_IDLE = "idle member of a new cluster, of a core";
 
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 8;
@@ -40,22 +40,12 @@ record Rates(Results results, PrintWriter out, Duration period) {
     /// visits each member twice.
     private static final int TURNS = 2 * MEMBERS;
 
-    /// Returns a line for each figure with our engine's value divided by that of Incus.
-    static String ratios(Results results) {
-        var text = new StringBuilder();
-        for (var figure : List.of(WRITES, WRITE_COST, READS, PARALLEL_READS, IDLE)) {
-            var ours = results.median(figure, MeasuredProduct.PILEUS.title());
-            var theirs = results.median(figure, MeasuredProduct.INCUS.title());
-            if (ours.isPresent() && theirs.isPresent() && theirs.get() > 0) {
-                var ratio = ours.get() / theirs.get();
-                text.append(String.format(Locale.ROOT, "Pileus : Incus  %.2f  %s", ratio, figure))
-                        .append('\n');
-            }
-        }
-        return text.toString();
-    }
-
     void measure(MeasuredProduct product) {
+        try (var cluster = product.cluster(MEMBERS)) {
+            results.add(FIRST_IDLE, product.title(), Unit.PERCENT, idlePercent(cluster, period));
+            results.add(
+                    "memory of that member", product.title(), Unit.MEGABYTES, megabytes(cluster));
+        }
         try (var cluster = product.cluster(MEMBERS)) {
             writes(product.title(), cluster);
         }
@@ -95,11 +85,20 @@ record Rates(Results results, PrintWriter out, Duration period) {
 
     private void idle(String title, RealCluster cluster) {
         Retry.pause(period.dividedBy(6));
+        results.add(IDLE, title, Unit.PERCENT, idlePercent(cluster, period.dividedBy(2)));
+        results.add("memory after the reads", title, Unit.MEGABYTES, megabytes(cluster));
+    }
+
+    private static double megabytes(RealCluster cluster) {
+        return cluster.members().stream().mapToDouble(ProcessUsage::megabytes).sum() / MEMBERS;
+    }
+
+    private static double idlePercent(RealCluster cluster, Duration time) {
         var before = processorSeconds(cluster);
         var began = System.nanoTime();
-        Retry.pause(period.dividedBy(2));
+        Retry.pause(time);
         var used = (processorSeconds(cluster) - before) / MEMBERS;
-        results.add(IDLE, title, Unit.PERCENT, 100 * used / ((System.nanoTime() - began) / 1e9));
+        return 100 * used / ((System.nanoTime() - began) / 1e9);
     }
 
     private void report(String figure, Load load) {

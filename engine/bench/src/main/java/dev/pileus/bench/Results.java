@@ -61,6 +61,35 @@ final class Results {
         return List.copyOf(contenders);
     }
 
+    /// Returns a line for each benchmark with the median of one product divided by that of another.
+    String ratios(String ours, String theirs) {
+        var text = new StringBuilder();
+        for (var discipline : disciplines()) {
+            var dividend = medianOfProduct(discipline, ours);
+            var divisor = medianOfProduct(discipline, theirs).filter(value -> value > 0);
+            if (dividend.isPresent() && divisor.isPresent()) {
+                text.append(
+                                String.format(
+                                        Locale.ROOT,
+                                        "%s : %s  %.2f  %s",
+                                        ours,
+                                        theirs,
+                                        dividend.get() / divisor.get(),
+                                        discipline))
+                        .append('\n');
+            }
+        }
+        return text.toString();
+    }
+
+    /// Finds the median whether or not the contender's name ends with a version.
+    private Optional<Double> medianOfProduct(String discipline, String product) {
+        return contenders.stream()
+                .filter(contender -> contender.startsWith(product))
+                .flatMap(contender -> median(discipline, contender).stream())
+                .findFirst();
+    }
+
     /// Returns the median (the upper one of an even count); empty if nothing was measured.
     Optional<Double> median(String discipline, String contender) {
         var taken = values.getOrDefault(discipline, Map.of()).getOrDefault(contender, List.of());

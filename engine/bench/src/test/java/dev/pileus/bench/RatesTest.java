@@ -13,9 +13,9 @@ class RatesTest {
     void dividesOurFiguresByThoseOfIncus() {
         var results = new Results();
         results.add(Rates.WRITES, "Pileus", Unit.PER_SECOND, 30);
-        results.add(Rates.WRITES, "Incus", Unit.PER_SECOND, 120);
+        results.add(Rates.WRITES, "Incus 7.0.2", Unit.PER_SECOND, 120);
         results.add(Rates.IDLE, "Pileus", Unit.PERCENT, 1);
-        assertThat(Rates.ratios(results))
+        assertThat(results.ratios("Pileus", "Incus"))
                 .isEqualTo("Pileus : Incus  0.25  8 clients change the same 3 members\n");
     }
 
