@@ -2,6 +2,7 @@ package dev.pileus.database.raft.ratis;
 
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.database.raft.ratis.internal.PrivateFields;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.Condition;

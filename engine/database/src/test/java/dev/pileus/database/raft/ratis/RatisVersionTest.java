@@ -2,6 +2,7 @@ package dev.pileus.database.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.database.raft.ratis.internal.NoMetrics;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.JvmPauseMonitor;

@@ -1,4 +1,4 @@
-package dev.pileus.database.raft.ratis;
+package dev.pileus.database.raft.ratis.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

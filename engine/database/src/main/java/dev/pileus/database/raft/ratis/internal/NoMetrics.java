@@ -1,4 +1,4 @@
-package dev.pileus.database.raft.ratis;
+package dev.pileus.database.raft.ratis.internal;
 
 import java.util.Collection;
 import java.util.List;

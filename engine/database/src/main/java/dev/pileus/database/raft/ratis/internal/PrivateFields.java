@@ -1,13 +1,13 @@
-package dev.pileus.database.raft.ratis;
+package dev.pileus.database.raft.ratis.internal;
 
 import java.lang.reflect.Field;
 
 /// Accesses the fields of Ratis' objects for which it has no API.
-final class PrivateFields {
+public final class PrivateFields {
 
     private PrivateFields() {}
 
-    static Object get(Object owner, String name) throws ReflectiveOperationException {
+    public static Object get(Object owner, String name) throws ReflectiveOperationException {
         return field(owner, name).get(owner);
     }
 

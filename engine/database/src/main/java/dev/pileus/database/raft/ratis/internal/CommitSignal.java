@@ -1,4 +1,4 @@
-package dev.pileus.database.raft.ratis;
+package dev.pileus.database.raft.ratis.internal;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
