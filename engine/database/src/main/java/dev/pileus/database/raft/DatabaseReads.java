@@ -1,6 +1,7 @@
 package dev.pileus.database.raft;
 
 import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.SharedTimer;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;
@@ -9,7 +10,6 @@ import dev.pileus.database.raft.wire.RequestKind;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,6 +22,7 @@ final class DatabaseReads {
     private final LeaderClient leaderClient;
     private final RemoteReader remote;
     private final RemoteChanges remoteChanges;
+    private final SharedTimer timer = new SharedTimer();
     private final SharedCall<Long> newest = new SharedCall<>("database-newest", this::reachNewest);
 
     /// The minimum log index for this member's reads: that of its latest write or catch-up.
@@ -57,7 +58,7 @@ final class DatabaseReads {
     void catchUp(Duration timeout) {
         lifecycle.checkHealth();
         try {
-            var index = newest.begin().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            var index = timer.await(newest.begin(), timeout);
             include(index);
         } catch (TimeoutException e) {
             throw new NoLeaderException("no majority of the database members answered in time", e);

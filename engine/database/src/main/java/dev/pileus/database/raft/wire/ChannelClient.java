@@ -1,5 +1,6 @@
 package dev.pileus.database.raft.wire;
 
+import dev.pileus.base.internal.SharedTimer;
 import dev.pileus.database.raft.wire.ChannelClients.PeerChannel;
 import dev.pileus.database.raft.wire.Frame.FrameWriter;
 import java.io.BufferedInputStream;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -25,6 +25,7 @@ final class ChannelClient {
     private final long member;
     private final PeerChannel channel;
     private final FrameWriter writer;
+    private final SharedTimer timer = new SharedTimer();
     private final AtomicLong calls = new AtomicLong();
     private final Map<Long, CompletableFuture<Frame>> waiting = new ConcurrentHashMap<>();
     private volatile boolean open = true;
@@ -54,7 +55,7 @@ final class ChannelClient {
                 throw lost();
             }
             send(new Frame(request.code(), call, content), timeout);
-            var frame = reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            var frame = timer.await(reply, timeout);
             if (frame.kind() == Frame.REFUSAL) {
                 throw new WireException(new String(frame.content(), StandardCharsets.UTF_8));
             }
