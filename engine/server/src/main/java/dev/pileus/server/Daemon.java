@@ -40,6 +40,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,16 +124,19 @@ public final class Daemon implements AutoCloseable {
     }
 
     private void run(DaemonOptions options) throws IOException {
+        var lxcVersion =
+                CompletableFuture.supplyAsync(HostFacts::lxcVersion, Thread::startVirtualThread);
         var scratch = directory.scratch();
         SqliteLibrary.unpack(scratch);
         var sources = Sources.ofThisHost();
-        var facts = HostFacts.read();
+        var local = started(openLocal());
+        var facts = HostFacts.read(lxcVersion.join());
         var identity =
                 ServerKey.in(
                         directory.path(),
                         facts.hostName(),
                         new ServerCertificates(sources.time(), sources.random()));
-        var local = started(openLocal());
+
         var clusterPeers =
                 started(
                         ClusterPeers.open(

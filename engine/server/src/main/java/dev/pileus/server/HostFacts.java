@@ -21,7 +21,7 @@ final class HostFacts {
 
     private HostFacts() {}
 
-    static ServerFacts read() throws IOException {
+    static ServerFacts read(String lxcVersion) throws IOException {
         var release = release();
         return new ServerFacts(
                 ThisProgram.VERSION,
@@ -31,12 +31,13 @@ final class HostFacts {
                 architectures(System.getProperty("os.arch", "")),
                 release.getProperty("NAME", "").replace("\"", ""),
                 release.getProperty("VERSION_ID", "").replace("\"", ""),
-                lxcVersion(),
+                lxcVersion,
                 HostProgram.find("nft").isPresent() ? "nftables" : "",
                 ProcessHandle.current().pid());
     }
 
-    private static String lxcVersion() {
+    /// Runs a program to find the version of LXC; empty if it is not installed.
+    static String lxcVersion() {
         var program = HostProgram.of("lxc-start", "--version");
         try {
             return Interrupts.call("lxc-start", () -> program.run(Duration.ofSeconds(10)))

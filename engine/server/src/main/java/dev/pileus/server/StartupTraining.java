@@ -42,6 +42,8 @@ public final class StartupTraining {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         DaemonMain.main(new String[] {"--version"});
         var folder = Path.of(arguments[0]);
+        // Makes the next start of m1 a restart, which reads its key and log.
+        Daemon.start(DaemonOptions.in(folder.resolve("m1"))).close();
         try (var first = Daemon.start(DaemonOptions.in(folder.resolve("m1")));
                 var second = Daemon.start(DaemonOptions.in(folder.resolve("m2")));
                 var third = Daemon.start(DaemonOptions.in(folder.resolve("m3")));
