@@ -4,6 +4,7 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.backups.InstanceAccess;
 import dev.pileus.domain.config.ConfigValues;
+import dev.pileus.domain.confinement.internal.ConfinementWarnings;
 import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.guest.GuestApiService;
 import dev.pileus.domain.images.ImageFiles;
@@ -22,7 +23,6 @@ import dev.pileus.domain.instances.creation.InstanceImport;
 import dev.pileus.domain.instances.creation.InstanceReservation;
 import dev.pileus.domain.instances.creation.RebuildService;
 import dev.pileus.domain.instances.creation.RootVolumeFiller;
-import dev.pileus.domain.instances.lifecycle.ConfinementWarnings;
 import dev.pileus.domain.instances.lifecycle.InstanceRecovery;
 import dev.pileus.domain.instances.lifecycle.InstanceRefresh;
 import dev.pileus.domain.instances.lifecycle.InstanceRelocation;
@@ -48,7 +48,6 @@ import dev.pileus.domain.scriptlets.LiveClusterData;
 import dev.pileus.domain.scriptlets.ScriptletService;
 import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.runtime.images.TemplateFiles;
-import dev.pileus.runtime.lxc.LxcConfinement;
 import dev.pileus.runtime.lxc.LxcContainers;
 import dev.pileus.runtime.lxc.LxcDevices;
 import dev.pileus.runtime.storage.DirFolders;
@@ -124,10 +123,7 @@ final class InstanceWiring implements AutoCloseable {
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         confinement =
                 new ConfinementWarnings(
-                        base.global,
-                        base.here,
-                        definitions.warnings(),
-                        new LxcConfinement(containers));
+                        base.global, base.here, definitions.warnings(), containers.confinement());
         devices = containers.devices();
         power =
                 new InstanceRunner(

@@ -9,7 +9,7 @@ import dev.pileus.domain.backups.Archives.ArchiveContents;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
 import dev.pileus.domain.backups.DiskIdMap;
 import dev.pileus.runtime.HostPipe;
-import dev.pileus.runtime.apparmor.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
 import dev.pileus.runtime.backups.BackupCheck.Span;
 import dev.pileus.runtime.images.Compression;
 import dev.pileus.runtime.images.Unpacking;

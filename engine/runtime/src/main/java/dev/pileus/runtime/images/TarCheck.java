@@ -3,7 +3,7 @@ package dev.pileus.runtime.images;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.SeparateJvm;
-import dev.pileus.runtime.apparmor.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,19 +1,19 @@
 package dev.pileus.runtime.lxc;
 
+import dev.pileus.domain.confinement.internal.Confinement;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.lifecycle.Confinement;
-import dev.pileus.runtime.apparmor.AppArmor;
+import dev.pileus.runtime.apparmor.internal.AppArmor;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Reads from the kernel and the host's files how containers are confined.
-public final class LxcConfinement implements Confinement {
+final class LxcConfinement implements Confinement {
     private final AppArmor appArmor = AppArmor.ofThisHost();
     private final Containers containers;
 
-    public LxcConfinement(Containers containers) {
+    LxcConfinement(Containers containers) {
         this.containers = containers;
     }
 

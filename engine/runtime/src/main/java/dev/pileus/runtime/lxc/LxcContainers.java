@@ -5,6 +5,7 @@ import dev.pileus.api.InstanceState;
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.Interrupts;
+import dev.pileus.domain.confinement.internal.Confinement;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.Containers;
@@ -12,7 +13,7 @@ import dev.pileus.domain.instances.PowerState;
 import dev.pileus.domain.metrics.InstanceMetrics;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;
-import dev.pileus.runtime.apparmor.AppArmor;
+import dev.pileus.runtime.apparmor.internal.AppArmor;
 import dev.pileus.runtime.guest.GuestSockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,6 +85,10 @@ public final class LxcContainers implements Containers, AutoCloseable {
     /// Returns the reader of these containers' metrics.
     public InstanceMetrics metrics() {
         return new LxcMetrics(groups, statistics, this);
+    }
+
+    public Confinement confinement() {
+        return new LxcConfinement(this);
     }
 
     /// Takes over the containers that an earlier daemon started.

@@ -3,7 +3,7 @@ package dev.pileus.runtime.storage;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.runtime.HostPipe;
-import dev.pileus.runtime.apparmor.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

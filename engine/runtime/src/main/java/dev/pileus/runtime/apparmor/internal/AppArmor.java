@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.Interrupts;

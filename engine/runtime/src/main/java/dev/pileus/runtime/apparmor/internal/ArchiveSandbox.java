@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import dev.pileus.runtime.HostPipe;
 import java.nio.file.Path;

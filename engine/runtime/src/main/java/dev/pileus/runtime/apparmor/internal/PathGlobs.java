@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package dev.pileus.domain.instances.lifecycle;
+package dev.pileus.domain.confinement.internal;
 
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.pileus.domain.instances.lifecycle;
+package dev.pileus.domain.confinement.internal;
 
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;

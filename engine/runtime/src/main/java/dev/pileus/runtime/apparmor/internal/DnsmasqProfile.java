@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import dev.pileus.base.internal.Sha256;
 import java.nio.charset.StandardCharsets;

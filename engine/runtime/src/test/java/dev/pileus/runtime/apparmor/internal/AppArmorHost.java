@@ -1,4 +1,4 @@
-package dev.pileus.runtime.apparmor;
+package dev.pileus.runtime.apparmor.internal;
 
 import dev.pileus.runtime.FakeHost;
 import dev.pileus.runtime.HostFiles;
