@@ -44,7 +44,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LxcContainers.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Path ISOLATING = Path.of("/run/pileus-idmap.lock");
+    
 
     private final LxcFolders folders;
     private final ControlGroups groups;
@@ -58,7 +58,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final DeviceNodes nodes;
     private final HostRequirements requirements = new HostRequirements(HostFiles.ofThisHost());
     private final AtomicReference<@Nullable SubordinateIds> announced = new AtomicReference<>();
-    private final Lock isolating = new ReentrantLock();
+    
     private final Map<String, Long> pids = new ConcurrentHashMap<>();
 
     /// Creates the container driver of one member.
@@ -115,29 +115,14 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 });
         devices.loadModules(launch.grants().kernelModules());
         interception.prepare(launch);
-        var ended = launch.ids().isolated() ? startIsolated(launch) : startWithIds(launch);
+        var ended = launch.ids().isolated() ? IdMapLock.holding(() -> startWithIds(launch)) : startWithIds(launch);
         if (!ended.succeeded()) {
             throw new ApiException(
                     500, "Failed to start the container: " + complaint(launch, ended));
         }
     }
 
-    /// Starts a container with an isolated ID map. A file lock serializes these starts across all
-    /// members on the host, because an ID range counts as free until a process uses it.
-    private ProgramResult startIsolated(ContainerSpec launch) {
-        isolating.lock();
-        try (var file =
-                FileChannel.open(ISOLATING, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // Takes the file lock that serializes starts with isolated ID maps among all members on
-            // this host. Closing the lock file releases it.
-            file.lock();
-            return startWithIds(launch);
-        } catch (IOException e) {
-            throw new ApiException(500, "Cannot lock %s: %s".formatted(ISOLATING, e.getMessage()));
-        } finally {
-            isolating.unlock();
-        }
-    }
+    
 
     /// Starts a container without `PATH`, so that liblxc finds no `newuidmap` and writes the ID map
     /// itself, which root may always do. `newuidmap` rejects unregistered ranges even for root.
@@ -410,3 +395,4 @@ public final class LxcContainers implements Containers, AutoCloseable {
         groups.tidy();
     }
 }
+//imports
