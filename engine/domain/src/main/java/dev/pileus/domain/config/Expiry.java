@@ -41,7 +41,10 @@ public final class Expiry {
         return Optional.of(end(begin, text).toInstant());
     }
 
-    private static ZonedDateTime end(ZonedDateTime begin, String text) {
+    /// Returns the time that a request names, or else the one that the expression gives.
+public static Optional<Instant> chosen(@Nullable Instant requested, ZonedDateTime begin, String text) { return requested == null ? after(begin, text) : Optional.of(requested); }
+
+private static ZonedDateTime end(ZonedDateTime begin, String text) {
         var end = begin;
         for (var part : text.split(" ", -1)) {
             end = plus(end, part);
@@ -75,3 +78,4 @@ public final class Expiry {
         return Optional.of("Invalid expiry expression \"%s\": %s".formatted(text, advice));
     }
 }
+//imports

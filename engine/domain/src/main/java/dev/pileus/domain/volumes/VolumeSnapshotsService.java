@@ -86,12 +86,8 @@ public final class VolumeSnapshotsService {
     ///
     /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
-        var end =
-                Optional.ofNullable(wanted.expiresAt())
-                        .or(() ->
-                                Expiry.after(
-                                        ZonedDateTime.now(time),
-                                        which.config().getOrDefault(Expiry.MANUAL, "")));
+        var manual = which.config().getOrDefault(Expiry.MANUAL, "");
+var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
         return take(
                 which,
                 new NewVolumeSnapshot(wanted.name(), wanted.description(), end.orElse(null)));
@@ -338,3 +334,4 @@ public final class VolumeSnapshotsService {
         events.publish(volume.event(action, here).with("snapshot", snapshot));
     }
 }
+//imports

@@ -41,7 +41,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Manages the snapshots of instances on this member. Errors are thrown as [ApiException].
@@ -108,12 +107,9 @@ public final class SnapshotsService {
         if (wanted.stateful()) {
             throw new ApiException(400, "Stateful snapshots are not supported by this server");
         }
-        var end =
-                Optional.ofNullable(wanted.expiresAt())
-                        .or(() ->
-                                Expiry.after(
-                                        ZonedDateTime.now(time), instance.setting(Expiry.MANUAL)));
-        return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
+        var manual = instance.setting(Expiry.MANUAL);
+var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
+return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
     }
 
     /// Starts an operation that takes a snapshot for `snapshots.schedule`.
@@ -191,13 +187,8 @@ public final class SnapshotsService {
             snapshotFrozen(instance, volume, name);
         }
         var now = time.instant();
-        var end =
-                wanted.expiresAt() == null
-                        ? Expiry.after(
-                                        now.atZone(time.getZone()),
-                                        instance.setting("snapshots.expiry"))
-                                .orElse(InstanceSnapshot.NEVER)
-                        : wanted.expiresAt();
+        var usual = instance.setting("snapshots.expiry");
+var end = Expiry.chosen(wanted.expiresAt(), now.atZone(time.getZone()), usual).orElse(InstanceSnapshot.NEVER);
         database.change(reader -> {
             requireFree(reader, instance, name);
             return InstanceStatements.snapshot(
@@ -243,11 +234,8 @@ public final class SnapshotsService {
             requireFree(reader, instance, newName);
             return known(reader, instance, name);
         });
-        return run(
-                "Renaming snapshot",
-                instance,
-                name,
-                (held, now) -> rename(held, now, name, newName));
+        Job job = (held, now) -> rename(held, now, name, newName);
+return run("Renaming snapshot", instance, name, job);
     }
 
     private void rename(Held held, StoredInstance instance, String name, String newName) {
@@ -407,3 +395,4 @@ public final class SnapshotsService {
                 LifecycleEvent.of(action, instance.snapshotUrl(snapshot)).in(instance.project()));
     }
 }
+//imports
