@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Parses expiry expressions such as `30M` or `1d 3H`. The units are `S` (seconds), `M` (minutes),
 /// `H` (hours), `d` (days), `w` (weeks), `m` (months) and `y` (years).
@@ -42,9 +43,12 @@ public final class Expiry {
     }
 
     /// Returns the time that a request names, or else the one that the expression gives.
-public static Optional<Instant> chosen(@Nullable Instant requested, ZonedDateTime begin, String text) { return requested == null ? after(begin, text) : Optional.of(requested); }
+    public static Optional<Instant> chosen(
+            @Nullable Instant requested, ZonedDateTime begin, String text) {
+        return requested == null ? after(begin, text) : Optional.of(requested);
+    }
 
-private static ZonedDateTime end(ZonedDateTime begin, String text) {
+    private static ZonedDateTime end(ZonedDateTime begin, String text) {
         var end = begin;
         for (var part : text.split(" ", -1)) {
             end = plus(end, part);
@@ -78,4 +82,3 @@ private static ZonedDateTime end(ZonedDateTime begin, String text) {
         return Optional.of("Invalid expiry expression \"%s\": %s".formatted(text, advice));
     }
 }
-//imports

@@ -87,7 +87,7 @@ public final class VolumeSnapshotsService {
     /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
         var manual = which.config().getOrDefault(Expiry.MANUAL, "");
-var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
+        var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
         return take(
                 which,
                 new NewVolumeSnapshot(wanted.name(), wanted.description(), end.orElse(null)));
@@ -334,4 +334,3 @@ var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
         events.publish(volume.event(action, here).with("snapshot", snapshot));
     }
 }
-//imports

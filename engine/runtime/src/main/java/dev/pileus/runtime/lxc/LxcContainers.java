@@ -17,10 +17,8 @@ import dev.pileus.runtime.apparmor.internal.AppArmor;
 import dev.pileus.runtime.guest.GuestSockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class LxcContainers implements Containers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LxcContainers.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    
 
     private final LxcFolders folders;
     private final ControlGroups groups;
@@ -58,7 +52,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final DeviceNodes nodes;
     private final HostRequirements requirements = new HostRequirements(HostFiles.ofThisHost());
     private final AtomicReference<@Nullable SubordinateIds> announced = new AtomicReference<>();
-    
+
     private final Map<String, Long> pids = new ConcurrentHashMap<>();
 
     /// Creates the container driver of one member.
@@ -115,14 +109,15 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 });
         devices.loadModules(launch.grants().kernelModules());
         interception.prepare(launch);
-        var ended = launch.ids().isolated() ? IdMapLock.holding(() -> startWithIds(launch)) : startWithIds(launch);
+        var ended =
+                launch.ids().isolated()
+                        ? IdMapLock.holding(() -> startWithIds(launch))
+                        : startWithIds(launch);
         if (!ended.succeeded()) {
             throw new ApiException(
                     500, "Failed to start the container: " + complaint(launch, ended));
         }
     }
-
-    
 
     /// Starts a container without `PATH`, so that liblxc finds no `newuidmap` and writes the ID map
     /// itself, which root may always do. `newuidmap` rejects unregistered ranges even for root.
@@ -395,4 +390,3 @@ public final class LxcContainers implements Containers, AutoCloseable {
         groups.tidy();
     }
 }
-//imports

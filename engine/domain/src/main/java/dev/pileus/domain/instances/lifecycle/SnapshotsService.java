@@ -108,8 +108,8 @@ public final class SnapshotsService {
             throw new ApiException(400, "Stateful snapshots are not supported by this server");
         }
         var manual = instance.setting(Expiry.MANUAL);
-var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
-return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
+        var end = Expiry.chosen(wanted.expiresAt(), ZonedDateTime.now(time), manual);
+        return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
     }
 
     /// Starts an operation that takes a snapshot for `snapshots.schedule`.
@@ -188,7 +188,9 @@ return begin(instance, new NewSnapshot(wanted.name(), false, end.orElse(null)));
         }
         var now = time.instant();
         var usual = instance.setting("snapshots.expiry");
-var end = Expiry.chosen(wanted.expiresAt(), now.atZone(time.getZone()), usual).orElse(InstanceSnapshot.NEVER);
+        var end =
+                Expiry.chosen(wanted.expiresAt(), now.atZone(time.getZone()), usual)
+                        .orElse(InstanceSnapshot.NEVER);
         database.change(reader -> {
             requireFree(reader, instance, name);
             return InstanceStatements.snapshot(
@@ -235,7 +237,7 @@ var end = Expiry.chosen(wanted.expiresAt(), now.atZone(time.getZone()), usual).o
             return known(reader, instance, name);
         });
         Job job = (held, now) -> rename(held, now, name, newName);
-return run("Renaming snapshot", instance, name, job);
+        return run("Renaming snapshot", instance, name, job);
     }
 
     private void rename(Held held, StoredInstance instance, String name, String newName) {
@@ -395,4 +397,3 @@ return run("Renaming snapshot", instance, name, job);
                 LifecycleEvent.of(action, instance.snapshotUrl(snapshot)).in(instance.project()));
     }
 }
-//imports
