@@ -2,18 +2,25 @@ package dev.pileus.model.exports;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.base.internal.tar.AmbiguousEntryException;
+import dev.pileus.base.internal.tar.TarReader;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.StreamCorruptedException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -28,6 +35,10 @@ public record BackupArchive(String name, String type) {
     private static final BackupArchive UNKNOWN = new BackupArchive("", "");
     private static final int BUFFER = 1 << 16;
     private static final int SIGNATURE = 6;
+    private static final String FOLDER = "backup/";
+    private static final int LARGEST_INDEX = 8 << 20;
+    private static final String TAR_MAGIC = "ustar";
+    private static final int TAR_MAGIC_AT = 257;
     private static final String XZ = "fd377a585a00";
     private static final int TAIL = 1 << 14;
 
@@ -61,7 +72,7 @@ public record BackupArchive(String name, String type) {
             throw failure("exports.file.none", file);
         }
         try (var channel = Files.newByteChannel(file)) {
-            var bytes = new BufferedInputStream(Channels.newInputStream(channel), BUFFER);
+            var bytes = new BufferedInputStream(reporting(channel, progress), BUFFER);
             bytes.mark(SIGNATURE);
             var signature = HexFormat.of().formatHex(bytes.readNBytes(SIGNATURE));
             bytes.reset();
@@ -73,8 +84,7 @@ public record BackupArchive(String name, String type) {
             }
             try (var plain =
                     signature.startsWith("1f8b") ? new GZIPInputStream(bytes, BUFFER) : bytes) {
-                return new TarScanner(plain, () -> progress.accept(channel.position()))
-                        .index(entries)
+                return index(new BufferedInputStream(plain, BUFFER), entries)
                         .map(BackupArchive::parse)
                         .orElseThrow(() -> failure("exports.file.foreign", file))
                         .require(ofVolume, file);
@@ -90,6 +100,58 @@ public record BackupArchive(String name, String type) {
                             file.toString(),
                             ArchiveTransfer.reason(unreadable)));
         }
+    }
+
+    private static InputStream reporting(SeekableByteChannel file, LongConsumer progress) {
+        return new FilterInputStream(Channels.newInputStream(file)) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                progress.accept(file.position());
+                return count;
+            }
+        };
+    }
+
+    /// Returns the text of `backup/index.yaml`, which is `""` if the scan ends before finding it;
+    /// empty if the stream is no backup.
+    ///
+    /// @param entries how many to read at most; with [Long#MAX_VALUE] the whole stream is read
+    private static Optional<String> index(BufferedInputStream input, long entries)
+            throws IOException {
+        input.mark(BUFFER);
+        var head =
+                new String(
+                        input.readNBytes(TAR_MAGIC_AT + TAR_MAGIC.length()),
+                        StandardCharsets.ISO_8859_1);
+        input.reset();
+        var index = Optional.<String>empty();
+        if (!head.startsWith(TAR_MAGIC, TAR_MAGIC_AT)) {
+            return index;
+        }
+        boolean inFolder = false;
+        long seen = 0;
+        try (var tar = new TarReader(input)) {
+            for (var entry = tar.next(); entry.isPresent(); entry = tar.next()) {
+                var name = entry.get().name().replaceFirst("^\\./", "");
+                inFolder |= name.startsWith(FOLDER);
+                if (name.equals(FOLDER + "index.yaml")) {
+                    index =
+                            Optional.of(
+                                    new String(
+                                            tar.readNBytes(LARGEST_INDEX), StandardCharsets.UTF_8));
+                }
+                if (++seen >= entries || (index.isPresent() && entries < Long.MAX_VALUE)) {
+                    return inFolder ? Optional.of(index.orElse("")) : index;
+                }
+            }
+        } catch (AmbiguousEntryException unusual) {
+            // Leaves the verdict to the server, since Incus and LXD may accept the entry.
+            index = Optional.of(index.orElse(""));
+        }
+        // Drains the stream, since gzip verifies its checksum only at the end.
+        input.transferTo(OutputStream.nullOutputStream());
+        return index;
     }
 
     /// Returns whether a file ends with `YZ`, the magic bytes of the xz footer, ignoring zero

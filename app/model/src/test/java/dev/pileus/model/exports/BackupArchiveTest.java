@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -87,10 +88,18 @@ class BackupArchiveTest {
     @Test
     void acceptsALargeSparseFile() throws IOException {
         var header =
-                entry("pax", 'x', "22 GNU.sparse.major=1\n36 GNU.sparse.realsize=966367641600\n");
-        var holes = entry("backup/disk", '0', "1\n966367641600\n0\n");
+                entry(
+                        "pax",
+                        'x',
+                        "22 GNU.sparse.major=1\n22 GNU.sparse.minor=0\n36 GNU.sparse.realsize=966367641600\n");
+        var holes = entry("backup/disk", '0', "1\n966367641600\n0\n" + "\0".repeat(495));
 
         assertThat(verify(join(header, holes, INDEX, END)).name()).isEqualTo("web");
+    }
+
+    @Test
+    void leavesAnUnusualEntryToTheServer() throws IOException {
+        assertThat(verify(join(INDEX, entry("label", 'V', ""), END)).name()).isEqualTo("web");
     }
 
     @Test
@@ -155,8 +164,11 @@ class BackupArchiveTest {
         var entry = ByteBuffer.allocate(512 + Math.ceilDiv(content.length(), 512) * 512);
         entry.put(0, name.getBytes(UTF_8))
                 .put(124, Integer.toOctalString(content.length()).getBytes(UTF_8));
-        return entry.put(156, (byte) type)
-                .put(257, "ustar".getBytes(UTF_8))
+        entry.put(148, " ".repeat(8).getBytes(UTF_8))
+                .put(156, (byte) type)
+                .put(257, "ustar".getBytes(UTF_8));
+        int checksum = IntStream.range(0, 512).map(entry::get).sum();
+        return entry.put(148, Integer.toOctalString(checksum).getBytes(UTF_8))
                 .put(512, content.getBytes(UTF_8))
                 .array();
     }

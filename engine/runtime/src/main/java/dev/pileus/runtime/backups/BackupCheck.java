@@ -2,6 +2,7 @@ package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.base.internal.tar.TarEntry;
 import dev.pileus.domain.backups.ArchiveKind;
 import dev.pileus.runtime.SeparateJvm;
 import dev.pileus.runtime.images.Compression;
@@ -17,10 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /// Checks a backup with [TarCheck], copies its YAML files out, and records which bytes of the
 /// tarball belong to the volume and to each snapshot. Only those bytes are unpacked later, each
@@ -117,10 +117,10 @@ final class BackupCheck implements TarCheck.Visitor {
     }
 
     @Override
-    public void visit(TarArchiveEntry entry, long offset, InputStream content) throws IOException {
-        var name = plain(entry.getName());
+    public void visit(TarEntry entry, InputStream content) throws IOException {
+        var name = plain(entry.name());
         if (name.equals(ArchiveKind.INDEX) || name.equals(ArchiveKind.INSTANCE_CONFIG)) {
-            if (!isRegular(entry) || entry.getRealSize() > LARGEST_YAML) {
+            if (entry.type() != TarEntry.Type.FILE || entry.size() > LARGEST_YAML) {
                 throw new ApiException(
                         400,
                         "The backup's \"%s\" is no file, or larger than %d MiB"
@@ -131,24 +131,23 @@ final class BackupCheck implements TarCheck.Visitor {
         var home = directory(name);
         if (!home.isEmpty()) {
             var isRoot = name.equals(home) || (isOfInstance(home) && name.equals(home + "/rootfs"));
-            if ((isRoot && !entry.isDirectory())
-                    || (entry.isLink() && !directory(plain(entry.getLinkName())).equals(home))) {
-                throw new ApiException(
-                        400,
-                        "The backup has a file that must not be unpacked: \"%s\"".formatted(name));
+            if ((isRoot && entry.type() != TarEntry.Type.DIRECTORY)
+                    || (entry.type() == TarEntry.Type.HARD_LINK
+                            && !directory(plain(entry.linkName())).equals(home))) {
+                throw hostile(name);
             }
         }
         if (!home.equals(directory)) {
-            end(offset);
+            end(entry.offset());
             directory = home;
-            start = offset;
+            start = entry.offset();
         }
     }
 
     @Override
     public void end(long offset) {
         if (!directory.isEmpty()) {
-            spans.add(new Span(directory, start, offset));
+            spans.add(new Span(decoded(directory), start, offset));
         }
         if (spans.size() > MOST_SPANS) {
             throw new ApiException(
@@ -156,9 +155,23 @@ final class BackupCheck implements TarCheck.Visitor {
         }
     }
 
-    private static boolean isRegular(TarArchiveEntry entry) {
-        return entry.getLinkFlag() == TarConstants.LF_NORMAL
-                || entry.getLinkFlag() == TarConstants.LF_OLDNORM;
+    /// Decodes the name of a directory. It must be UTF-8, or two directories that were checked
+    /// apart could be unpacked as one.
+    private static String decoded(String directory) {
+        var text = TarEntry.decode(directory);
+        if (!Arrays.equals(
+                text.getBytes(StandardCharsets.UTF_8),
+                directory.getBytes(StandardCharsets.ISO_8859_1))) {
+            throw hostile(directory);
+        }
+        return text;
+    }
+
+    private static ApiException hostile(String path) {
+        return new ApiException(
+                400,
+                "The backup has a file that must not be unpacked: \"%s\""
+                        .formatted(TarEntry.decode(path)));
     }
 
     /// Removes a leading `./` and a trailing slash from a tar entry's path.
@@ -174,8 +187,7 @@ final class BackupCheck implements TarCheck.Visitor {
                 || name.contains("/./")
                 || name.endsWith("/.")
                 || name.endsWith("/")) {
-            throw new ApiException(
-                    400, "The backup has a file that must not be unpacked: \"%s\"".formatted(path));
+            throw hostile(path);
         }
         return name;
     }

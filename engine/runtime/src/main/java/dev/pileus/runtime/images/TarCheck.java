@@ -1,6 +1,9 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.tar.AmbiguousEntryException;
+import dev.pileus.base.internal.tar.TarEntry;
+import dev.pileus.base.internal.tar.TarReader;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.SeparateJvm;
 import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
@@ -21,10 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarConstants;
-import org.jspecify.annotations.Nullable;
 
 /// Validates a whole tarball before it is unpacked. GNU tar rejects most of the same entries, but
 /// only while unpacking, when the image has long been accepted; this check runs once, on import.
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /// which resolve inside the container. Not thread-safe.
 public final class TarCheck {
     private static final int BUFFER = 1 << 16;
-    private static final String SPARSE_NAME = "GNU.sparse.name";
 
     /// Maximum number of entries; a whole distribution has about 100,000.
     private static final int MOST = 5_000_000;
@@ -87,10 +85,8 @@ public final class TarCheck {
 
         /// Receives the next entry.
         ///
-        /// @param offset the position of its first header in the uncompressed tarball
         /// @param content its bytes; must not be closed
-        default void visit(TarArchiveEntry entry, long offset, InputStream content)
-                throws IOException {}
+        default void visit(TarEntry entry, InputStream content) throws IOException {}
 
         /// Receives the position of the end-of-archive marker.
         default void end(long offset) {}
@@ -224,7 +220,7 @@ public final class TarCheck {
     /// @param bytes the size of one entry
     /// @param depth its directory depth
     private void count(long bytes, int depth) {
-        size += bytes;
+        size += Math.min(bytes, largest + 1);
         if (++count > most) {
             throw new ApiException(400, "The %s has too many files".formatted(noun));
         }
@@ -240,78 +236,39 @@ public final class TarCheck {
         }
     }
 
+    /// Reads a tarball, which must have its end-of-archive marker. Otherwise a unified image could
+    /// be cut into two files that form a different, split image with the same fingerprint.
     private void read(InputStream stream) throws IOException {
-        var counted = new CountedInput(new BufferedInputStream(stream, BUFFER));
-        try (var tar = new WholeTar(counted)) {
-            for (var entry = tar.next(); entry != null; entry = tar.next()) {
+        try (var tar = new TarReader(new BufferedInputStream(stream, BUFFER))) {
+            var end = 0L;
+            for (var next = tar.next(); next.isPresent(); next = tar.next()) {
+                var entry = next.get();
                 check(entry);
-                visitor.visit(entry, tar.offset, tar);
-                if (names(entry.getName()).equals(List.of(Manifests.FILE))) {
+                visitor.visit(entry, tar);
+                if (names(entry.name()).equals(List.of(Manifests.FILE))) {
                     manifest = manifest(entry, tar);
                 }
+                end = tar.finishEntry();
             }
             if (count == 0) {
                 throw new ApiException(400, "The %s is empty".formatted(noun));
             }
-            if (!tar.hasEnd) {
-                throw new ApiException(
-                        400, "The %s is damaged: a tarball ends early".formatted(noun));
-            }
-            visitor.end(tar.offset);
+            visitor.end(end);
             // drain the trailing bytes, so that the decompressor can exit
             stream.transferTo(OutputStream.nullOutputStream());
+        } catch (AmbiguousEntryException e) {
+            throw hostile(e.name());
         }
     }
 
-    /// Records whether the end-of-archive marker was read. Without that check, a unified image
-    /// could be cut into two files that form a different, split image with the same fingerprint.
-    private static final class WholeTar extends TarArchiveInputStream {
-        private boolean hasEnd;
-
-        private final CountedInput source;
-
-        /// The position of the first record that [#next] has read; -1 before that.
-        private long offset;
-
-        WholeTar(CountedInput source) {
-            super(source, "UTF-8");
-            this.source = source;
-        }
-
-        @Nullable TarArchiveEntry next() throws IOException {
-            offset = -1;
-            return getNextEntry();
-        }
-
-        @Override
-        protected byte @Nullable [] readRecord() throws IOException {
-            offset = offset < 0 ? source.count() : offset;
-            return super.readRecord();
-        }
-
-        @Override
-        protected boolean isEOFRecord(byte @Nullable [] record) {
-            boolean end = super.isEOFRecord(record);
-            hasEnd |= end && record != null;
-            return end;
-        }
-    }
-
-    private void check(TarArchiveEntry entry) {
-        var names = names(entry.getName());
-        count(entry.getSize(), names.size());
+    private void check(TarEntry entry) {
+        var names = names(entry.name());
+        count(entry.space(), names.size());
         if (names.isEmpty()) {
-            require(entry.isDirectory(), entry);
+            require(entry.type() == TarEntry.Type.DIRECTORY, entry);
             return;
         }
-        top.add(names.getFirst());
-        require(isOrdinary(entry), entry);
-        // Rejects the header GNU.sparse.name on anything but a regular file: GNU tar would take the
-        // entry's name from it.
-        require(
-                entry.getLinkFlag() == TarConstants.LF_NORMAL
-                        || !entry.getExtraPaxHeaders().containsKey(SPARSE_NAME),
-                entry);
+        top.add(TarEntry.decode(names.getFirst()));
         var below = new StringBuilder();
         for (var name : names.subList(0, names.size() - 1)) {
             below.append('/').append(name);
@@ -319,7 +276,8 @@ public final class TarCheck {
         }
         var path = below.append('/').append(names.getLast()).toString();
         // Records the path as a symbolic link, also if it is a hard link to one.
-        if (entry.isSymbolicLink() || (entry.isLink() && links.contains(target(entry)))) {
+        if (entry.type() == TarEntry.Type.SYMBOLIC_LINK
+                || (entry.type() == TarEntry.Type.HARD_LINK && links.contains(target(entry)))) {
             links.add(path);
         } else {
             // Forgets an earlier symbolic link at this path, since the later entry replaces it.
@@ -328,14 +286,14 @@ public final class TarCheck {
     }
 
     /// Checks and returns the target of a hard link.
-    private String target(TarArchiveEntry entry) {
+    private String target(TarEntry entry) {
         // Rejects an absolute hard link target unless the entry's name is absolute too; only then
         // does it refer to an entry of the archive.
-        if (entry.getLinkName().startsWith("/") && !entry.getName().startsWith("/")) {
-            throw hostile(entry.getLinkName());
+        if (entry.linkName().startsWith("/") && !entry.name().startsWith("/")) {
+            throw hostile(entry.linkName());
         }
         var below = new StringBuilder();
-        for (var name : names(entry.getLinkName())) {
+        for (var name : names(entry.linkName())) {
             require(!links.contains(below.toString()), entry);
             below.append('/').append(name);
         }
@@ -343,22 +301,10 @@ public final class TarCheck {
         return below.toString();
     }
 
-    private static boolean isOrdinary(TarArchiveEntry entry) {
-        return entry.isFile()
-                || entry.isDirectory()
-                || entry.isLink()
-                || entry.isSymbolicLink()
-                || entry.isFIFO()
-                || entry.isCharacterDevice()
-                || entry.isBlockDevice();
-    }
-
-    /// Splits a path into its components; rejects `..` and NUL bytes.
+    /// Splits a path into its components; rejects `..`.
     private List<String> names(String path) {
         var names = new ArrayList<String>();
-        if (path.indexOf('\0') >= 0) {
-            throw hostile(path);
-        }
+
         for (var name : path.split("/", -1)) {
             if (name.equals("..")) {
                 throw hostile(path);
@@ -370,19 +316,23 @@ public final class TarCheck {
         return names;
     }
 
-    private void require(boolean fine, TarArchiveEntry entry) {
+    private void require(boolean fine, TarEntry entry) {
         if (!fine) {
-            throw hostile(entry.getName());
+            throw hostile(entry.name());
         }
     }
 
     private ApiException hostile(String path) {
         return new ApiException(
-                400, "The %s has a file that must not be unpacked: \"%s\"".formatted(noun, path));
+                400,
+                "The %s has a file that must not be unpacked: \"%s\""
+                        .formatted(noun, TarEntry.decode(path)));
     }
 
-    private static byte[] manifest(TarArchiveEntry entry, InputStream tar) throws IOException {
-        if (!entry.isFile() || entry.getSize() > Manifests.LARGEST || entry.getSize() == 0) {
+    private static byte[] manifest(TarEntry entry, InputStream tar) throws IOException {
+        if (entry.type() != TarEntry.Type.FILE
+                || entry.size() > Manifests.LARGEST
+                || entry.size() == 0) {
             throw new ApiException(
                     400, "Could not parse metadata.yaml: it is no file, empty or too large");
         }

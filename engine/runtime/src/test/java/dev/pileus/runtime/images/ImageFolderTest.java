@@ -257,7 +257,7 @@ class ImageFolderTest {
     /// In a process of its own: this one goes on.
     @Test
     void refusesWhatWouldTakeAllMemory() throws Exception {
-        var file = TestTar.withEndlessName(temporary.resolve("plain"));
+        var file = TestTar.withEndlessLinks(temporary.resolve("plain"));
         var upload = parcel(packed(file, "gzip"));
         assertThatThrownBy(() -> inspect(upload)).hasMessage("it needs too much memory (400)");
     }

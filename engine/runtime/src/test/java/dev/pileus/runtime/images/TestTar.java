@@ -94,18 +94,21 @@ final class TestTar {
         return file;
     }
 
-    /// A tarball whose only name takes 300 MB.
-    static Path withEndlessName(Path file) throws IOException {
+    /// A tarball whose symbolic links have names of 200 MB together.
+    static Path withEndlessLinks(Path file) throws IOException {
         try (var tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
-            var header =
-                    new TarArchiveEntry("././@LongLink", TarConstants.LF_GNUTYPE_LONGNAME, true);
-            var part = new byte[1 << 20];
-            header.setSize(300L * part.length);
-            tar.putArchiveEntry(header);
-            for (var i = 0; i < 300; i++) {
-                tar.write(part);
+            for (var i = 0; i < 200; i++) {
+                var name = ("rootfs/" + i + "x".repeat(1 << 20)).getBytes(StandardCharsets.UTF_8);
+                var header =
+                        new TarArchiveEntry(
+                                "././@LongLink", TarConstants.LF_GNUTYPE_LONGNAME, true);
+                header.setSize(name.length);
+                tar.putArchiveEntry(header);
+                tar.write(name);
+                tar.closeArchiveEntry();
+                tar.putArchiveEntry(new TarArchiveEntry("link", TarConstants.LF_SYMLINK));
+                tar.closeArchiveEntry();
             }
-            tar.closeArchiveEntry();
         }
         return file;
     }
