@@ -3,6 +3,7 @@ package dev.pileus.runtime.backups;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.base.internal.tar.TarEntry;
+import dev.pileus.base.internal.tar.ZeroRuns;
 import dev.pileus.domain.backups.ArchiveKind;
 import dev.pileus.runtime.SeparateJvm;
 import dev.pileus.runtime.images.Compression;
@@ -17,10 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /// Checks a backup with [TarCheck], copies its YAML files out, and records which bytes of the
 /// tarball belong to the volume and to each snapshot. Only those bytes are unpacked later, each
@@ -36,6 +37,9 @@ final class BackupCheck implements TarCheck.Visitor {
     /// one per snapshot, or two around `backup.yaml`.
     private static final int MOST_SPANS = 20_000;
 
+    /// The number of runs of zeros that become holes; further ones are written, and count as data.
+    private static final int MOST_HOLES = 100_000;
+
     private static final int LARGEST_YAML = YamlReader.LIMIT_MIB << 20;
 
     /// The entries of an instance's directory that are unpacked; the rest are specific to the
@@ -43,16 +47,14 @@ final class BackupCheck implements TarCheck.Visitor {
     private static final Set<String> OF_INSTANCE = Set.of("rootfs", "metadata.yaml", "templates");
 
     private final Path archive;
-    private final List<Span> spans = new ArrayList<>();
+    private final BackupLayout layout = new BackupLayout();
+    private int holesLeft = MOST_HOLES;
 
     /// The volume or snapshot directory of the previous tar entry; empty if that entry is not
     /// unpacked.
     private String directory = "";
 
     private long start;
-
-    /// Consecutive entries of one directory, as positions in the uncompressed tarball.
-    record Span(String directory, long start, long end) {}
 
     private BackupCheck(Path archive) {
         this.archive = archive;
@@ -62,18 +64,13 @@ final class BackupCheck implements TarCheck.Visitor {
     /// YAML files are stored beside it, at [#copyOf].
     ///
     /// @throws ApiException 400 with the reason for the rejection
-    static List<Span> of(Path file, Compression compression) {
+    static BackupLayout of(Path file, Compression compression) {
         try {
             var timeout = LEAST_TIME.plusSeconds(Files.size(file) / SLOWEST);
             var output =
                     SeparateJvm.run(
                             BackupCheck.class, "", timeout, file.toString(), compression.name());
-            var input = new DataInputStream(new ByteArrayInputStream(output));
-            var found = new ArrayList<Span>();
-            for (var left = input.readInt(); left > 0; left--) {
-                found.add(new Span(input.readUTF(), input.readLong(), input.readLong()));
-            }
-            return found;
+            return BackupLayout.read(new DataInputStream(new ByteArrayInputStream(output)));
         } catch (IOException e) {
             var reason = String.valueOf(e.getMessage());
             throw new ApiException(
@@ -82,33 +79,25 @@ final class BackupCheck implements TarCheck.Visitor {
         }
     }
 
-    /// Checks a backup archive and writes to standard output the byte ranges of the uncompressed
-    /// tarball that hold the volume and each snapshot; the entry point of the child JVM.
+    /// Checks a backup archive and writes its layout to standard output; the entry point of the
+    /// child JVM.
     ///
     /// @param arguments the archive's path and the name of its compression format
     static void main(String... arguments) throws IOException {
         try {
             var found = here(Path.of(arguments[0]), Compression.valueOf(arguments[1]));
-            var output = new DataOutputStream(new BufferedOutputStream(System.out));
-            output.writeInt(found.size());
-            for (var span : found) {
-                output.writeUTF(span.directory());
-                output.writeLong(span.start());
-                output.writeLong(span.end());
-            }
-            output.flush();
+            found.write(new DataOutputStream(new BufferedOutputStream(System.out)));
         } catch (ApiException refused) {
             System.err.write(refused.text().getBytes(StandardCharsets.UTF_8));
             System.exit(1);
         }
     }
 
-    /// Checks a backup archive for unsafe entries in the current JVM, and returns the byte ranges
-    /// of the uncompressed tarball that hold the volume and each snapshot.
-    static List<Span> here(Path file, Compression compression) {
+    /// Checks a backup archive for unsafe entries in the current JVM.
+    static BackupLayout here(Path file, Compression compression) {
         var check = new BackupCheck(file);
         TarCheck.backup(file, compression, check);
-        return check.spans;
+        return check.layout;
     }
 
     /// Returns where a YAML entry of an archive is copied to.
@@ -117,7 +106,7 @@ final class BackupCheck implements TarCheck.Visitor {
     }
 
     @Override
-    public void visit(TarEntry entry, InputStream content) throws IOException {
+    public void visit(TarEntry entry, InputStream content, LongConsumer space) throws IOException {
         var name = plain(entry.name());
         if (name.equals(ArchiveKind.INDEX) || name.equals(ArchiveKind.INSTANCE_CONFIG)) {
             if (entry.type() != TarEntry.Type.FILE || entry.size() > LARGEST_YAML) {
@@ -142,14 +131,30 @@ final class BackupCheck implements TarCheck.Visitor {
             directory = home;
             start = entry.offset();
         }
+        measure(entry, content, space);
+    }
+
+    private void measure(TarEntry entry, InputStream content, LongConsumer space)
+            throws IOException {
+        if (directory.isEmpty()
+                || entry.type() != TarEntry.Type.FILE
+                || entry.size() < ZeroRuns.SHORTEST) {
+            space.accept(entry.space());
+            return;
+        }
+        var holes = ZeroRuns.find(content, holesLeft, space);
+        if (!holes.isEmpty()) {
+            layout.holes().put(entry.offset(), holes);
+            holesLeft -= holes.size();
+        }
     }
 
     @Override
     public void end(long offset) {
         if (!directory.isEmpty()) {
-            spans.add(new Span(decoded(directory), start, offset));
+            layout.spans().add(new BackupLayout.Span(decoded(directory), start, offset));
         }
-        if (spans.size() > MOST_SPANS) {
+        if (layout.spans().size() > MOST_SPANS) {
             throw new ApiException(
                     400, "The backup has too many snapshots, or their files are mixed");
         }

@@ -4,13 +4,14 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.base.internal.tar.ZeroRuns;
 import dev.pileus.domain.backups.ArchiveKind;
 import dev.pileus.domain.backups.Archives.ArchiveContents;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
 import dev.pileus.domain.backups.DiskIdMap;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
-import dev.pileus.runtime.backups.BackupCheck.Span;
+import dev.pileus.runtime.backups.BackupLayout.Span;
 import dev.pileus.runtime.images.Compression;
 import dev.pileus.runtime.images.Unpacking;
 import dev.pileus.runtime.posix.PathHandle;
@@ -37,7 +38,7 @@ final class UploadedTarball implements UploadedArchive {
 
     private final Path folder;
     private final Path file;
-    private List<Span> spans = List.of();
+    private BackupLayout layout = new BackupLayout();
 
     /// The process that decompresses the archive; `position` bytes of its output have been read.
     private @Nullable HostPipe reader;
@@ -55,7 +56,7 @@ final class UploadedTarball implements UploadedArchive {
 
     @Override
     public ArchiveContents inspect() {
-        spans = BackupCheck.of(file, compression());
+        layout = BackupCheck.of(file, compression());
         return new ArchiveContents(
                 yaml(ArchiveKind.INDEX)
                         .orElseThrow(() ->
@@ -64,7 +65,7 @@ final class UploadedTarball implements UploadedArchive {
                                         "This is no backup: it has no \"%s\""
                                                 .formatted(ArchiveKind.INDEX))),
                 yaml(ArchiveKind.INSTANCE_CONFIG),
-                spans.stream().map(Span::directory).collect(Collectors.toSet()));
+                layout.spans().stream().map(Span::directory).collect(Collectors.toSet()));
     }
 
     private Compression compression() {
@@ -167,12 +168,20 @@ final class UploadedTarball implements UploadedArchive {
     /// Writes a tarball with the entries of one directory.
     private void copy(String directory, OutputStream output)
             throws IOException, InterruptedException {
-        for (var span : spans) {
+        for (var span : layout.spans()) {
             if (span.directory().equals(directory)) {
                 if (reader == null || span.start() < position) {
                     rewind();
                 }
                 advance(span.start(), OutputStream.nullOutputStream());
+                for (var sparse : layout.holes().subMap(span.start(), span.end()).entrySet()) {
+                    advance(sparse.getKey(), output);
+                    position +=
+                            ZeroRuns.copyAsSparse(
+                                    Objects.requireNonNull(reader).output(),
+                                    sparse.getValue(),
+                                    output);
+                }
                 advance(span.end(), output);
             }
         }

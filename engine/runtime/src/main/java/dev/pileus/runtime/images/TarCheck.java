@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 /// Validates a whole tarball before it is unpacked. GNU tar rejects most of the same entries, but
@@ -50,6 +51,10 @@ public final class TarCheck {
     private static final long LARGEST = 1L << 30;
 
     private static final int STRETCH = 200;
+
+    /// The factor by which a tarball may exceed that limit with zeros that become holes. They take
+    /// no space, but time to decompress.
+    private static final int STRETCH_OF_HOLES = 64;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -85,8 +90,13 @@ public final class TarCheck {
 
         /// Receives the next entry.
         ///
-        /// @param content its bytes; must not be closed
-        default void visit(TarEntry entry, InputStream content) throws IOException {}
+        /// @param content its stored bytes
+        /// @param space must be given the bytes that the entry will take on disk, at once or in
+        ///   parts; throws when the archive has become too large
+        default void visit(TarEntry entry, InputStream content, LongConsumer space)
+                throws IOException {
+            space.accept(entry.space());
+        }
 
         /// Receives the position of the end-of-archive marker.
         default void end(long offset) {}
@@ -205,35 +215,39 @@ public final class TarCheck {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 var found = LISTED.matcher(line);
                 if (found.lookingAt()) {
-                    count(
-                            Long.parseLong(found.group(1)),
-                            (int) found.group(2).chars().filter(one -> one == '/').count());
+                    occupy(Long.parseLong(found.group(1)));
+                    count((int) found.group(2).chars().filter(one -> one == '/').count());
                 }
             }
             tool.requireSuccess(400);
         }
     }
 
-    /// Counts one entry, and fails with 400 if the archive exceeds the limit on entries, unpacked
-    /// size or depth.
-    ///
-    /// @param bytes the size of one entry
-    /// @param depth its directory depth
-    private void count(long bytes, int depth) {
-        size += Math.min(bytes, largest + 1);
+    /// Counts one entry, and fails with 400 if the archive exceeds the limit on entries or depth.
+    private void count(int depth) {
         if (++count > most) {
             throw new ApiException(400, "The %s has too many files".formatted(noun));
         }
-        if (size > largest) {
-            throw new ApiException(
-                    400,
-                    "The %s would unpack to more than %d MiB. If that is its true size, decompress it and import the plain tarball"
-                            .formatted(noun, largest >> 20));
-        }
+
         if (depth > DEEPEST) {
             throw new ApiException(
                     400, "The %s has folders that are nested too deep".formatted(noun));
         }
+    }
+
+    /// Adds to the unpacked size, and fails with 400 if that exceeds its limit.
+    private void occupy(long bytes) {
+        if (bytes > largest - size) {
+            throw tooLarge(largest);
+        }
+        size += bytes;
+    }
+
+    private ApiException tooLarge(long limit) {
+        return new ApiException(
+                400,
+                "The %s would unpack to more than %d MiB. If that is its true size, decompress it and import the plain tarball"
+                        .formatted(noun, limit >> 20));
     }
 
     /// Reads a tarball, which must have its end-of-archive marker. Otherwise a unified image could
@@ -244,7 +258,10 @@ public final class TarCheck {
             for (var next = tar.next(); next.isPresent(); next = tar.next()) {
                 var entry = next.get();
                 check(entry);
-                visitor.visit(entry, tar);
+                if (entry.space() > STRETCH_OF_HOLES * largest - tar.position()) {
+                    throw tooLarge(STRETCH_OF_HOLES * largest);
+                }
+                visitor.visit(entry, tar, this::occupy);
                 if (names(entry.name()).equals(List.of(Manifests.FILE))) {
                     manifest = manifest(entry, tar);
                 }
@@ -263,7 +280,7 @@ public final class TarCheck {
 
     private void check(TarEntry entry) {
         var names = names(entry.name());
-        count(entry.space(), names.size());
+        count(names.size());
         if (names.isEmpty()) {
             require(entry.type() == TarEntry.Type.DIRECTORY, entry);
             return;

@@ -73,6 +73,30 @@ class ArchiveFolderTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gnu", "ustar", "posix"})
+    void unpacksLongRunsOfZerosAsHoles(String format) throws Exception {
+        shell(
+                source,
+                """
+                mkdir -p backup/volume; echo 'name: v' > backup/index.yaml; cd backup/volume
+                long=$(printf %090d 1); mkdir $long; truncate -s 3000001 $long/only first
+                seq 9 >> first; seq 9 > last; truncate -s 2M last; cat last first last > several
+                ln several twin; chmod 4750 twin; find . -exec touch -d @5 {} +; cd ../..
+                tar -cf archive backup --format=\
+                """
+                        + format);
+
+        try (var bytes = Files.newInputStream(source.resolve("archive"));
+                var upload = new ArchiveFolder(folder, 0).receive(bytes)) {
+            upload.inspect();
+            upload.extract(VOLUME, target, new DiskIdMap(List.of()));
+        }
+
+        assertThat(shell(target, CENSUS)).isEqualTo(shell(source.resolve(VOLUME), CENSUS));
+        assertThat(shell(target, "du -sm . | cut -f1").strip()).isEqualTo("1");
+    }
+
     @Test
     void mapsShiftedOwnersBackOnceAndKeepsPrivileges() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs root");

@@ -65,6 +65,7 @@ class ForeignBackupsIT {
             assertThat(ours.incus("config", "get", "theirs", "volatile.last_state.idmap"))
                     .isEmpty();
             pass(ours::incus, incus::client, "ours", "snapshot", "create");
+            passSparseFile(incus::client, ours::incus);
         }
     }
 
@@ -135,6 +136,29 @@ class ForeignBackupsIT {
                 "default/" + name + "-old");
         to.run("storage", "volume", "attach", "default", name + "-old", name, "data", "/data");
         assertHolds(to, name, "old");
+    }
+
+    /// Imports a file like the `lastlog` of a high user ID, whose hole is archived as zeros.
+    private void passSparseFile(Client from, Client to) {
+        var archive = files.resolve("sparse.tar.zst").toString();
+        from.run("launch", RealCluster.IMAGE, "sparse");
+        from.run(
+                "exec",
+                "sparse",
+                "--",
+                "sh",
+                "-c",
+                "echo end | /bin/busybox dd of=/lastlog bs=1 seek=1300000000");
+        from.run("export", "sparse", archive, "--compression=zstd", "-q");
+
+        to.run("import", archive, "-q");
+
+        to.run("start", "sparse");
+        var script =
+                "B=/bin/busybox; $B stat -c %s /lastlog; $B tail -c 4 /lastlog; echo $(($($B stat -c %b /lastlog) / 2048)) MiB";
+        assertThat(to.run("exec", "sparse", "--", "sh", "-c", script).lines())
+                .containsExactly("1300000004", "end", "0 MiB");
+        to.run("stop", "-f", "sparse");
     }
 
     private static void assertHolds(Client server, String name, String text) {
