@@ -9,14 +9,12 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Compares regular files chunk by chunk with the receiver's copies during one transfer pass, and
 /// sends the chunks that differ. The receiver writes them in place, so that unchanged chunks stay
 /// shared with its snapshots.
 final class ChunkComparison implements AutoCloseable {
-    private static final byte[] ZEROS = new byte[Wire.CHUNK];
 
     private final DifferenceWriter difference;
     private final IndexWriter index;
@@ -85,8 +83,8 @@ final class ChunkComparison implements AutoCloseable {
                     content.read(start, buffer.asSlice(0, length));
                     MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
                     offset = start + length;
-                    if (!sparse || !Arrays.equals(bytes, 0, length, ZEROS, 0, length)) {
-                        chunk(number, length);
+                    if (!sparse || !Wire.isZero(bytes, 0, length)) {
+                        chunk(number, length, sparse);
                     } else if (offset < size) {
                         offset = content.nextData(offset);
                     }
@@ -98,17 +96,29 @@ final class ChunkComparison implements AutoCloseable {
             }
         }
 
-        private void chunk(long number, int length) throws IOException {
+        private void chunk(long number, int length, boolean sparse) throws IOException {
             clearBefore(number);
             var chunk = new Chunk(number, Digest128.of(bytes, length));
             index.chunk(chunk);
             if (!chunk.equals(had)) {
                 open();
+                if (sparse && hasZeroPage(length)) {
+                    difference.hole(number);
+                }
                 difference.data(number, bytes, length);
             }
             if (had != null && had.number() == number) {
                 advance();
             }
+        }
+
+        private boolean hasZeroPage(int length) {
+            for (var page = 0; page < length; page += Wire.PAGE) {
+                if (Wire.isZero(bytes, page, Math.min(length, page + Wire.PAGE))) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         /// Sends a hole for each of the receiver's chunks before `limit` that the sender's file

@@ -125,19 +125,38 @@ final class DifferenceApplier {
     }
 
     private void patch(FileContent content) throws IOException {
+        var hole = -1L;
         for (var step = step(); step != Step.CLOSE; step = step()) {
             var offset = input.readLong() * Wire.CHUNK;
             if (step == Step.HOLE) {
                 content.clear(offset, Wire.CHUNK);
+                hole = offset;
             } else if (step == Step.DATA) {
                 var length = Wire.readCount(input, Wire.CHUNK);
                 input.readFully(bytes, 0, length);
                 MemorySegment.copy(bytes, 0, buffer, ValueLayout.JAVA_BYTE, 0, length);
-                content.write(offset, buffer.asSlice(0, length));
+                if (offset == hole) {
+                    writeSparsely(content, offset, length);
+                } else {
+                    content.write(offset, buffer.asSlice(0, length));
+                }
             } else {
                 throw Wire.damaged();
             }
         }
+    }
+
+    /// Writes the buffer into a hole, without its pages of zeros.
+    private void writeSparsely(FileContent content, long offset, int length) throws IOException {
+        var start = 0;
+        for (var page = 0; page < length; page += Wire.PAGE) {
+            var end = Math.min(length, page + Wire.PAGE);
+            if (Wire.isZero(bytes, page, end)) {
+                content.write(offset + start, buffer.asSlice(start, page - start));
+                start = end;
+            }
+        }
+        content.write(offset + start, buffer.asSlice(start, length - start));
     }
 
     private void special(PathHandle directory, String name) throws IOException {

@@ -23,7 +23,8 @@ final class DifferenceWriter {
         OPEN,
         /// Writes a chunk of the open file.
         DATA,
-        /// Makes a chunk of the open file a hole.
+        /// Makes a chunk of the open file a hole. If `DATA` for the same chunk follows, its pages
+        /// of zeros stay holes.
         HOLE,
         CLOSE,
         SPECIAL,

@@ -10,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -20,10 +21,14 @@ final class Wire {
     /// The unit in which the contents of files are compared and sent, in bytes.
     static final int CHUNK = 1 << 17;
 
+    /// The size of the smallest hole, in bytes.
+    static final int PAGE = 4096;
+
     /// The deepest nesting of directories; each level holds a descriptor and stack frames.
     static final int DEEPEST = 2048;
 
     private static final int VERSION = 1;
+    private static final byte[] ZEROS = new byte[CHUNK];
     private static final int BUFFER = 1 << 16;
 
     /// The maximum length of a string in bytes; enough for the path of a hard link in the deepest
@@ -34,6 +39,10 @@ final class Wire {
 
     static IOException damaged() {
         return new IOException("the stream is damaged");
+    }
+
+    static boolean isZero(byte[] chunk, int from, int to) {
+        return Arrays.equals(chunk, from, to, ZEROS, from, to);
     }
 
     static void checkDepth(int depth) throws IOException {
