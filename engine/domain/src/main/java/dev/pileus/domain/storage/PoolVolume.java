@@ -36,7 +36,11 @@ public final class PoolVolume {
         return driver.features().contains(feature);
     }
 
-    /// Returns the volume of another name and the same kind in this pool.
+    /// Returns whether a copy from another pool or member must arrive as differences, to keep its
+/// nested subvolumes or the space that its snapshots share.
+public boolean needsDifferences(boolean withSnapshots) { return driver.hasSubvolumes() || (withSnapshots && has(PoolFeature.COPY_ON_WRITE)); }
+
+/// Returns the volume of another name and the same kind in this pool.
     public PoolVolume sibling(String other) {
         return new PoolVolume(pool, driver, new VolumeName(name.kind(), other));
     }

@@ -9,4 +9,11 @@ public interface VolumeCopier {
     /// replacing an existing volume, as [PoolVolume#createCopyOf] does.
     void copy(PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
             throws InterruptedException;
+
+    /// Creates the target volume with the files of a snapshot, replacing an existing volume.
+    default void copySnapshot(
+            PoolVolume target, PoolVolume source, String snapshot, VolumeSettings settings)
+            throws InterruptedException {
+        target.createFrom(source, snapshot, settings);
+    }
 }

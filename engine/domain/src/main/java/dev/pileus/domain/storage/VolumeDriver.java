@@ -150,7 +150,10 @@ public interface VolumeDriver {
         return false;
     }
 
-    /// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
+    /// Returns whether a volume can hold subvolumes, which [#send] turns into directories.
+default boolean hasSubvolumes() { return false; }
+
+/// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
     /// files.
     ///
     /// @param snapshot may be [#CURRENT]

@@ -77,27 +77,30 @@ public final class VolumeDifferences implements VolumeCopier {
         }
     }
 
-    /// Copies a volume with its snapshots. Uses differences where that saves space: if there are
-    /// snapshots and the target is in another pool that is copy-on-write.
     @Override
     public void copy(
             PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
             throws InterruptedException {
-        if (snapshots.isEmpty()
-                || !target.has(PoolFeature.COPY_ON_WRITE)
-                || target.pool().equals(source.pool())) {
-            target.createCopyOf(source, snapshots, settings);
-            return;
-        }
-        target.createToFill(settings);
+        if (target.pool().equals(source.pool()) || !target.needsDifferences(!snapshots.isEmpty())) { target.createCopyOf(source, snapshots, settings); }
+else { transfer(target, source, snapshots, VolumeDriver.CURRENT, settings); }
+}
+
+@Override public void copySnapshot(PoolVolume target, PoolVolume source, String snapshot, VolumeSettings settings) throws InterruptedException {
+if (target.pool().equals(source.pool()) || !target.needsDifferences(false)) { target.createFrom(source, snapshot, settings); }
+else { transfer(target, source, List.of(), snapshot, settings); }
+}
+
+/// Copies a volume as differences.
+///
+/// @param last the snapshot that becomes the target's files; may be [VolumeDriver#CURRENT]
+private void transfer(PoolVolume target, PoolVolume source, List<String> snapshots, String last, VolumeSettings settings) throws InterruptedException {
+target.createToFill(settings);
         try (var outgoing = toEmpty()) {
             for (var snapshot : snapshots) {
                 outgoing.send(source, snapshot, stream -> receive(target, snapshot, stream));
             }
             outgoing.send(
-                    source,
-                    VolumeDriver.CURRENT,
-                    stream -> receive(target, VolumeDriver.CURRENT, stream));
+                    source, last, stream -> receive(target, VolumeDriver.CURRENT, stream));
         }
         target.filled(settings);
     }

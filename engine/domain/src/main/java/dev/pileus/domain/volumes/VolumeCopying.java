@@ -109,15 +109,13 @@ public final class VolumeCopying {
         // Copies under a temporary name, so that no instance can plant a symlink while root is
         // still writing.
         var staged = places.incoming(volume);
-        if (source.member() == here.id() && volume.snapshots().isEmpty()) {
+        var samePool = source.member() == here.id() && source.pool().equals(volume.pool());
+if (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty())) { pullDifferences(source, snapshot, volume, staged); } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =
                     sender.find(VolumeSender.Read.of(source, snapshot))
                             .orElseThrow(Volumes::unknown);
             staged.createFrom(from.volume(), from.snapshot(), places.settings(volume));
-        } else if (!volume.snapshots().isEmpty()
-                && staged.has(PoolFeature.COPY_ON_WRITE)
-                && !(source.member() == here.id() && source.pool().equals(volume.pool()))) {
-            pullDifferences(source, volume, staged);
+        
         } else {
             staged.create(places.settings(volume));
             for (var brought : volume.snapshots()) {
@@ -134,14 +132,13 @@ public final class VolumeCopying {
         staged.moveTo(places.of(volume));
     }
 
-    /// Copies the snapshots as differences, so that they share their space.
-    private void pullDifferences(StoredVolume source, StoredVolume volume, PoolVolume staged)
+    private void pullDifferences(StoredVolume source, String snapshot, StoredVolume volume, PoolVolume staged)
             throws InterruptedException {
         var names = volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList();
         var parts =
                 Stream.concat(
                         names.stream().map(name -> VolumeSnapshotsService.known(source, name).id()),
-                        Stream.of(DifferencePulls.OWN_FILES));
+                        Stream.of(snapshot.isEmpty() ? DifferencePulls.OWN_FILES : VolumeSnapshotsService.known(source, snapshot).id()));
         staged.createToFill(places.settings(volume));
         puller.pull(
                 new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts.toList()),

@@ -135,6 +135,19 @@ public final class BtrfsDirectory implements AutoCloseable {
         }
     }
 
+    /// Returns the path of a directory within its subvolume, with one character per byte and a
+    /// slash after each name.
+    public String pathOf(long subvolume, long inode) throws IOException {
+        var answer =
+                ask(
+                        INO_LOOKUP,
+                        lookup -> {
+                            lookup.set(JAVA_LONG, 0, subvolume);
+                            lookup.set(JAVA_LONG, 8, inode);
+                        });
+        return MemorySegment.ofBuffer(answer).getString(16, StandardCharsets.ISO_8859_1);
+    }
+
     /// A subvolume within another one.
     ///
     /// @param parent the inode number of the directory that holds it

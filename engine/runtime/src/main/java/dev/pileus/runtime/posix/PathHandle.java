@@ -32,6 +32,7 @@ public final class PathHandle implements AutoCloseable {
             System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
 
     private static final int LONGEST_LINK = 4096;
+    private static final int LONGEST_NAME = 255;
     private static final int LISTING = 1 << 15;
 
     private final Descriptor file;
@@ -172,6 +173,48 @@ public final class PathHandle implements AutoCloseable {
         file.whileOpen(arena -> Libc.MKDIRAT.call(file.number(), entry(arena, name), 0700));
     }
 
+    /// Creates a subvolume in this directory, which must be on btrfs.
+    public void makeSubvolume(String name) throws IOException {
+        if (name.length() > LONGEST_NAME) {
+            throw new ErrnoException("name", ErrnoException.ENAMETOOLONG);
+        }
+        try (var directory = BtrfsDirectory.at(file.path())) {
+            directory.createSubvolume(checked(name).getBytes(ISO_8859_1));
+        }
+    }
+
+    /// Returns whether this is the root directory of a btrfs subvolume.
+    public boolean isSubvolume() throws IOException {
+        return isSubvolume(status());
+    }
+
+    /// Works as [#isSubvolume()] with this file's known status, mostly without a system call.
+    public boolean isSubvolume(EntryStatus status) throws IOException {
+        if (status.type() != EntryStatus.DIRECTORY
+                || status.version().inode() != BtrfsDirectory.ROOT_INODE) {
+            return false;
+        }
+        try (var directory = BtrfsDirectory.at(file.path())) {
+            return directory.isOnBtrfs();
+        }
+    }
+
+    /// Returns the read-only flag of this subvolume.
+    public boolean isReadOnly() throws IOException {
+        try (var directory = BtrfsDirectory.at(file.path())) {
+            return directory.isReadOnly();
+        }
+    }
+
+    /// Sets the read-only flag if this is a subvolume.
+    public void setReadOnly(boolean readOnly) throws IOException {
+        if (isSubvolume() && isReadOnly() != readOnly) {
+            try (var directory = BtrfsDirectory.at(file.path())) {
+                directory.setReadOnly(readOnly);
+            }
+        }
+    }
+
     /// Creates an empty regular file, a pipe, a socket or a device node that only its owner can
     /// use.
     public void makeNode(String name, int type, long device) throws IOException {
@@ -214,9 +257,13 @@ public final class PathHandle implements AutoCloseable {
         return arena.allocateFrom(file.path().toString());
     }
 
-    /// Converts an entry's name to a C string. Fails with `EINVAL` if it is empty, `.` or `..`, or
-    /// contains a slash or NUL, so that it cannot lead out of the directory.
     private static MemorySegment entry(Arena arena, String name) throws ErrnoException {
+        return arena.allocateFrom(checked(name), ISO_8859_1);
+    }
+
+    /// Returns the name of an entry. Fails with `EINVAL` if it is empty, `.` or `..`, or contains a
+    /// slash or NUL, so that it cannot lead out of the directory.
+    private static String checked(String name) throws ErrnoException {
         if (name.isEmpty()
                 || name.equals(".")
                 || name.equals("..")
@@ -224,7 +271,7 @@ public final class PathHandle implements AutoCloseable {
                 || name.indexOf(0) >= 0) {
             throw new ErrnoException("name", ErrnoException.EINVAL);
         }
-        return arena.allocateFrom(name, ISO_8859_1);
+        return name;
     }
 
     @Override

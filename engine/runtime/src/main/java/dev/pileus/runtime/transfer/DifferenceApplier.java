@@ -4,6 +4,7 @@ import dev.pileus.runtime.posix.EntryStatus;
 import dev.pileus.runtime.posix.ErrnoException;
 import dev.pileus.runtime.posix.FileContent;
 import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.runtime.transfer.DifferenceWriter.Creation;
 import dev.pileus.runtime.transfer.DifferenceWriter.Step;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.List;
 /// of each file that it opens.
 final class DifferenceApplier {
     private static final Step[] STEPS = Step.values();
+    private static final Creation[] CREATIONS = Creation.values();
 
     private final Wire.Input input;
     private final PathHandle root;
@@ -53,7 +55,7 @@ final class DifferenceApplier {
             if (step() != Step.ENTER || !Wire.readText(input).isEmpty()) {
                 throw Wire.damaged();
             }
-            if (input.readBoolean()) {
+            if (Wire.readConstant(input, CREATIONS) != Creation.NONE) {
                 empty(root, 0);
             }
             var metadata = fill(root);
@@ -98,12 +100,22 @@ final class DifferenceApplier {
     }
 
     private void enter(PathHandle parent, String name) throws IOException {
-        if (input.readBoolean()) {
+        var creation = Wire.readConstant(input, CREATIONS);
+        if (creation != Creation.NONE) {
             remove(parent, name, 0);
-            parent.makeDirectory(name);
+            if (creation == Creation.SUBVOLUME && root.isSubvolume()) {
+                parent.makeSubvolume(name);
+            } else {
+                parent.makeDirectory(name);
+            }
         }
         try (var directory = open(parent, name, EntryStatus.DIRECTORY)) {
-            fill(directory).applyTo(directory);
+            directory.setReadOnly(false);
+            var metadata = fill(directory);
+            metadata.applyTo(directory);
+            if (metadata.isReadOnlySubvolume()) {
+                directory.setReadOnly(true);
+            }
         }
     }
 
@@ -223,6 +235,7 @@ final class DifferenceApplier {
         var isDirectory = status.get().type() == EntryStatus.DIRECTORY;
         if (isDirectory) {
             try (var below = open(directory, name, EntryStatus.DIRECTORY)) {
+                below.setReadOnly(false);
                 empty(below, depth + 1);
             }
         }

@@ -14,7 +14,7 @@ final class DifferenceWriter {
     enum Step {
         /// Does nothing but keep the connection from being closed as idle.
         NOTHING,
-        /// Enters a directory: its name, and whether it is to be emptied or created first.
+        /// Enters a directory: its name and a [Creation].
         ENTER,
         /// Leaves a directory and sets its metadata. Leaving the root ends the stream.
         LEAVE,
@@ -33,6 +33,15 @@ final class DifferenceWriter {
         LINK
     }
 
+    /// What a directory is replaced with before it is entered; the root is only emptied. The
+    /// ordinals are part of the wire format. Older members read them as a boolean, and create a
+    /// directory for a subvolume.
+    enum Creation {
+        NONE,
+        DIRECTORY,
+        SUBVOLUME
+    }
+
     private final Wire.Output output;
 
     /// The names of the current directory and its parents, beginning with the root's empty one.
@@ -45,15 +54,13 @@ final class DifferenceWriter {
         output = new Wire.Output(stream, MAGIC);
     }
 
-    /// Descends into a directory. Unless it is fresh, its `ENTER` step is deferred until the first
-    /// change in it.
-    ///
-    /// @param fresh whether the receiver lacks the directory, or its content is unknown
-    void enter(String name, boolean fresh) throws IOException {
+    /// Descends into a directory. Unless it is created, its `ENTER` step is deferred until the
+    /// first change in it.
+    void enter(String name, Creation creation) throws IOException {
         Wire.checkDepth(path.size());
-        if (fresh) {
+        if (creation != Creation.NONE) {
             reach();
-            writeEnter(name, true);
+            writeEnter(name, creation);
         }
         path.add(name);
     }
@@ -133,14 +140,14 @@ final class DifferenceWriter {
 
     private void reach() throws IOException {
         while (entered < path.size()) {
-            writeEnter(path.get(entered), false);
+            writeEnter(path.get(entered), Creation.NONE);
         }
     }
 
-    private void writeEnter(String name, boolean fresh) throws IOException {
+    private void writeEnter(String name, Creation creation) throws IOException {
         Wire.writeConstant(output, Step.ENTER);
         Wire.writeText(output, name);
-        output.writeBoolean(fresh);
+        Wire.writeConstant(output, creation);
         entered++;
     }
 }

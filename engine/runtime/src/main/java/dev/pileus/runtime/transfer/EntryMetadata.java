@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /// The metadata that is transferred for a file: everything but its names and content.
 ///
 /// @param size 0 for anything but a regular file
-/// @param device the device number of a device node
+/// @param device the device number of a device node; for a directory, 1 if it is a nested read-only
+///   subvolume
 /// @param target where a symbolic link points; empty for other types
 record EntryMetadata(
         int mode,
@@ -72,6 +73,14 @@ record EntryMetadata(
             throw new IOException("the extended attributes are too large");
         }
         return sum;
+    }
+
+    EntryMetadata asReadOnlySubvolume() {
+        return new EntryMetadata(mode, uid, gid, size, 1, accessed, modified, target, attributes);
+    }
+
+    boolean isReadOnlySubvolume() {
+        return type() == EntryStatus.DIRECTORY && device == 1;
     }
 
     int type() {

@@ -4,6 +4,7 @@ import dev.pileus.runtime.posix.EntryStatus;
 import dev.pileus.runtime.posix.EntryStatus.Version;
 import dev.pileus.runtime.posix.ErrnoException;
 import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.runtime.transfer.DifferenceWriter.Creation;
 import dev.pileus.runtime.transfer.HardLinks.FirstName;
 import dev.pileus.runtime.transfer.TreeIndex.Entry;
 import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
@@ -34,6 +35,7 @@ final class TreeComparison implements AutoCloseable {
     private final HardLinks links = new HardLinks();
     private final SortedListing listing = new SortedListing();
     private long lastSign = System.nanoTime();
+    private boolean receiverHasSubvolumes;
 
     /// Decides when an unchanged file version (device, inode and ctime) lets a transfer pass skip
     /// reading the file.
@@ -63,7 +65,9 @@ final class TreeComparison implements AutoCloseable {
 
     void run(Path folder) throws IOException {
         try (var root = PathHandle.at(folder)) {
-            directory("", root, root.status(), base == null ? null : base.root());
+            var had = base == null ? null : base.root();
+            receiverHasSubvolumes = had != null && had.isSubvolume();
+            directory("", root, root.status(), had);
         }
         if (base != null) {
             base.end();
@@ -80,9 +84,19 @@ final class TreeComparison implements AutoCloseable {
             String name, PathHandle directory, EntryStatus status, @Nullable Entry had)
             throws IOException {
         var metadata = EntryMetadata.of(directory, status);
+        var isSubvolume = directory.isSubvolume(status);
+        if (isSubvolume && !name.isEmpty() && directory.isReadOnly()) {
+            metadata = metadata.asReadOnlySubvolume();
+        }
         var digest = metadata.digest();
-        index.entry(new Entry(Kind.DIRECTORY, name, digest, TreeIndex.UNKNOWN));
-        difference.enter(name, had == null);
+        index.entry(
+                new Entry(
+                        Kind.DIRECTORY,
+                        name,
+                        digest,
+                        isSubvolume ? TreeIndex.SUBVOLUME : TreeIndex.UNKNOWN));
+        var creation = isSubvolume ? Creation.SUBVOLUME : Creation.DIRECTORY;
+        difference.enter(name, had == null ? creation : Creation.NONE);
         var received = new ReceivedEntries(had == null ? null : base().entry());
         listing.each(
                 directory,
@@ -118,7 +132,7 @@ final class TreeComparison implements AutoCloseable {
         try (file) {
             var status = file.status();
             if (status.type() == EntryStatus.DIRECTORY) {
-                directory(name, file, status, ofKind(had, Kind.DIRECTORY));
+                directory(name, file, status, asDirectory(had, file.isSubvolume(status)));
                 return;
             }
             var first = links.find(status.version());
@@ -210,6 +224,17 @@ final class TreeComparison implements AutoCloseable {
         }
         base().skip(had);
         return null;
+    }
+
+    /// Works as [#ofKind] for a directory. A plain one and a subvolume replace each other, unless
+    /// the receiver has only plain ones.
+    private @Nullable Entry asDirectory(@Nullable Entry had, boolean isSubvolume)
+            throws IOException {
+        if (had != null && receiverHasSubvolumes && had.isSubvolume() != isSubvolume) {
+            base().skip(had);
+            return null;
+        }
+        return ofKind(had, Kind.DIRECTORY);
     }
 
     private void remove(@Nullable Entry had) throws IOException {

@@ -18,6 +18,10 @@ final class TreeIndex {
     /// file.
     static final Version UNKNOWN = new Version(0, 0, new Timestamp(0, -1));
 
+    /// The placeholder version of a directory that is a btrfs subvolume. On the root, it says that
+    /// the tree can hold subvolumes.
+    static final Version SUBVOLUME = new Version(0, 1, UNKNOWN.changed());
+
     private TreeIndex() {}
 
     /// The kinds of entry in an index. Their ordinals are part of the wire format.
@@ -36,7 +40,11 @@ final class TreeIndex {
     /// @param digest of the [EntryMetadata], or of the first name's path for a [Kind#LINK]
     /// @param version the device, inode and ctime, which prove the file unchanged while they stay
     ///   the same; may be [#UNKNOWN]
-    record Entry(Kind kind, String name, Digest128 digest, Version version) {}
+    record Entry(Kind kind, String name, Digest128 digest, Version version) {
+        boolean isSubvolume() {
+            return version.equals(SUBVOLUME);
+        }
+    }
 
     /// The position and digest of one chunk of a file's data. Holes are not listed.
     record Chunk(long number, Digest128 digest) {}

@@ -316,8 +316,8 @@ class TreeDifferencesTest {
         for (var directory : new String[] {"door", "..", "door/."}) {
             var bytes = new ByteArrayOutputStream();
             var steps = new DifferenceWriter(bytes);
-            steps.enter("", false);
-            steps.enter(directory, false);
+            steps.enter("", DifferenceWriter.Creation.NONE);
+            steps.enter(directory, DifferenceWriter.Creation.NONE);
             steps.remove("f");
             steps.end();
             assertThatThrownBy(() -> apply(bytes.toByteArray()))

@@ -133,7 +133,7 @@ public final class RootVolumeFiller {
         var before = snapshots(original);
         var settings = volumes.settings(instance);
         if (parts.length > 1) {
-            incoming(instance).createFrom(from, parts[1], settings);
+            volumes.copier().copySnapshot(incoming(instance), from, parts[1], settings);
         } else {
             var copied = source.withoutSnapshots() ? List.<StoredInstanceSnapshot>of() : before;
             volumes.copier()

@@ -190,7 +190,9 @@ final class BtrfsVolumes extends DirVolumes {
         folders.delete(path);
     }
 
-    @Override
+    @Override public boolean hasSubvolumes() { return true; }
+
+@Override
     public boolean hasSoftQuotas() {
         return true;
     }
