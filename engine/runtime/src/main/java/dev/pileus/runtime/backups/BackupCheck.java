@@ -40,6 +40,9 @@ final class BackupCheck implements TarCheck.Visitor {
     /// The number of runs of zeros that become holes; further ones are written, and count as data.
     private static final int MOST_HOLES = 100_000;
 
+    /// The number of nested subvolumes that are restored; further ones become directories.
+    private static final int MOST_SUBVOLUMES = 20_000;
+
     private static final int LARGEST_YAML = YamlReader.LIMIT_MIB << 20;
 
     /// The entries of an instance's directory that are unpacked; the rest are specific to the
@@ -49,6 +52,7 @@ final class BackupCheck implements TarCheck.Visitor {
     private final Path archive;
     private final BackupLayout layout = new BackupLayout();
     private int holesLeft = MOST_HOLES;
+    private int subvolumesLeft = MOST_SUBVOLUMES;
 
     /// The volume or snapshot directory of the previous tar entry; empty if that entry is not
     /// unpacked.
@@ -131,7 +135,20 @@ final class BackupCheck implements TarCheck.Visitor {
             directory = home;
             start = entry.offset();
         }
+        if (entry.type() == TarEntry.Type.DIRECTORY && !home.isEmpty() && !name.equals(home)) {
+            noteSubvolume(name.substring(home.length() + 1), entry.comment());
+        }
         measure(entry, content, space);
+    }
+
+    private void noteSubvolume(String path, String comment) {
+        var subvolume = new NestedSubvolume(path, comment.equals(NestedSubvolume.READ_ONLY));
+        if (comment.equals(subvolume.comment())
+                && path.length() <= NestedSubvolume.LONGEST_PATH
+                && subvolumesLeft > 0) {
+            layout.add(decoded(directory), subvolume);
+            subvolumesLeft--;
+        }
     }
 
     private void measure(TarEntry entry, InputStream content, LongConsumer space)

@@ -5,20 +5,37 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// What [BackupCheck] has found in a backup. Positions are those of the uncompressed tarball.
 ///
 /// @param holes the runs of zeros to unpack as holes, by the position of their file's entry
-record BackupLayout(List<Span> spans, SortedMap<Long, List<ZeroRuns.Run>> holes) {
+/// @param subvolumes by volume or snapshot directory
+record BackupLayout(
+        List<Span> spans,
+        SortedMap<Long, List<ZeroRuns.Run>> holes,
+        Map<String, List<NestedSubvolume>> subvolumes) {
     /// Consecutive entries of one volume or snapshot directory.
     record Span(String directory, long start, long end) {}
 
     /// Creates an empty layout to be filled.
     BackupLayout() {
-        this(new ArrayList<>(), new TreeMap<>());
+        this(new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
+    }
+
+    void add(String directory, NestedSubvolume subvolume) {
+        subvolumes.computeIfAbsent(directory, _ -> new ArrayList<>()).add(subvolume);
+    }
+
+    /// Returns the subvolumes in a volume or snapshot directory, parents first.
+    List<NestedSubvolume> subvolumesIn(String directory) {
+        return subvolumes.getOrDefault(directory, List.of()).stream()
+                .sorted(Comparator.comparing(NestedSubvolume::path))
+                .toList();
     }
 
     void write(DataOutputStream output) throws IOException {
@@ -36,6 +53,14 @@ record BackupLayout(List<Span> spans, SortedMap<Long, List<ZeroRuns.Run>> holes)
                 output.writeLong(hole.end());
             }
         }
+        output.writeInt(subvolumes.values().stream().mapToInt(List::size).sum());
+        for (var directory : subvolumes.entrySet()) {
+            for (var subvolume : directory.getValue()) {
+                output.writeUTF(directory.getKey());
+                output.writeUTF(subvolume.path());
+                output.writeBoolean(subvolume.readOnly());
+            }
+        }
         output.flush();
     }
 
@@ -48,6 +73,9 @@ record BackupLayout(List<Span> spans, SortedMap<Long, List<ZeroRuns.Run>> holes)
             layout.holes
                     .computeIfAbsent(input.readLong(), _ -> new ArrayList<>())
                     .add(new ZeroRuns.Run(input.readLong(), input.readLong()));
+        }
+        for (var left = input.readInt(); left > 0; left--) {
+            layout.add(input.readUTF(), new NestedSubvolume(input.readUTF(), input.readBoolean()));
         }
         return layout;
     }

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,47 @@ final class TarballWriter implements ArchiveWriter {
 
     @Override
     public void addTree(String name, Path folder) throws InterruptedException {
+        try {
+            add(name, folder, List.of("."));
+            var byComment =
+                    NestedSubvolume.in(folder).stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            NestedSubvolume::comment,
+                                            Collectors.mapping(
+                                                    one -> "./" + one.path() + "\0",
+                                                    Collectors.joining())));
+            for (var paths : byComment.entrySet()) {
+                repeat(name, folder, paths.getValue(), paths.getKey());
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Adds the entries of directories once more, with a PAX comment.
+    ///
+    /// @param paths each ends with a NUL
+    private void repeat(String name, Path folder, String paths, String comment)
+            throws IOException, InterruptedException {
+        var list = Files.createTempFile("pileus-subvolumes", "");
+        try {
+            Files.writeString(list, paths, StandardCharsets.ISO_8859_1);
+            add(
+                    name,
+                    folder,
+                    List.of(
+                            "--pax-option=comment:=" + comment,
+                            "--no-recursion",
+                            "--null",
+                            "--files-from=" + list));
+        } finally {
+            Files.delete(list);
+        }
+    }
+
+    private void add(String name, Path folder, List<String> selection)
+            throws IOException, InterruptedException {
         var command = new ArrayList<>(TOLERANT);
         command.addAll(
                 List.of(
@@ -88,12 +131,10 @@ final class TarballWriter implements ArchiveWriter {
             // the instance's configuration.
             command.addAll(List.of("--anchored", "--exclude=./backup.yaml"));
         }
-        command.add(".");
+        command.addAll(selection);
         try (var tar = HostPipe.from(command)) {
             copyWithoutEnd(tar.output());
             tar.requireSuccess(500);
-        } catch (IOException e) {
-            throw failure(e);
         }
     }
 

@@ -132,8 +132,15 @@ final class UploadedTarball implements UploadedArchive {
 
     private void unpack(String directory, String transform, Path target, DiskIdMap ids)
             throws InterruptedException {
-        try {
-            clear(target);
+        try (var root = PathHandle.at(target)) {
+            clear(target, root);
+            var subvolumes =
+                    root.isSubvolume()
+                            ? layout.subvolumesIn(directory)
+                            : List.<NestedSubvolume>of();
+            for (var subvolume : subvolumes) {
+                subvolume.create(root);
+            }
             Unpacking.stream(target, transform, output -> copy(directory, output));
             var owned = BackupCheck.isOfInstance(directory) ? target.resolve("rootfs") : target;
             if (!Files.isDirectory(owned, LinkOption.NOFOLLOW_LINKS)) {
@@ -141,26 +148,28 @@ final class UploadedTarball implements UploadedArchive {
                         400, "The backup has no root file system in \"%s\"".formatted(directory));
             }
             OwnerShift.undo(owned, ids);
-            try (var root = PathHandle.at(target)) {
-                root.syncFileSystem();
+            for (var subvolume : subvolumes) {
+                subvolume.setReadOnly(root, subvolume.readOnly());
             }
+            root.syncFileSystem();
         } catch (IOException e) {
             throw new ApiException(500, "Cannot unpack the backup: " + e.getMessage());
         }
     }
 
-    /// Empties a directory. Its default ACL goes too, since new files would inherit it.
-    private static void clear(Path target) throws IOException {
+    /// Empties a directory, and removes the ACLs and attributes that an earlier snapshot gave it.
+    private static void clear(Path target, PathHandle root) throws IOException {
+        for (var subvolume : NestedSubvolume.in(target)) {
+            subvolume.setReadOnly(root, false);
+        }
         try (var entries = Files.list(target)) {
             for (var entry : entries.toList()) {
                 DirectoryTree.delete(entry);
             }
         }
-        try (var root = PathHandle.at(target)) {
-            for (var name : root.attributes().names()) {
-                if (OwnerShift.ACLS.contains(name)) {
-                    root.attributes().remove(name);
-                }
+        for (var name : root.attributes().names()) {
+            if (OwnerShift.ACLS.contains(name) || name.startsWith("user.")) {
+                root.attributes().remove(name);
             }
         }
     }
