@@ -239,7 +239,15 @@ public boolean needsDifferences(boolean withSnapshots) { return driver.hasSubvol
         return driver.usage(name, snapshot);
     }
 
-    public InputStream send(String snapshot) {
+    boolean hasSoftQuotas() { return driver.hasSoftQuotas(); }
+
+long quotaUsage() { return driver.quotaUsage(name); }
+
+/// Adds 1 MiB and 2 %, by which the same files may take more space in another volume. The result
+/// can be doubled without an overflow.
+static long withMargin(long bytes) { return Math.min(bytes, Long.MAX_VALUE / 4) + bytes / 50 + (1 << 20); }
+
+public InputStream send(String snapshot) {
         return driver.send(name, snapshot);
     }
 

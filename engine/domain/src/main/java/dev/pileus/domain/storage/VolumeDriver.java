@@ -159,6 +159,9 @@ default boolean hasSubvolumes() { return false; }
     /// @param snapshot may be [#CURRENT]
     Usage usage(VolumeName volume, String snapshot);
 
+/// Returns the bytes that count against the quota of a volume that has one.
+default long quotaUsage(VolumeName volume) { return usage(volume, CURRENT).used(); }
+
     /// Opens a stream of a volume's or snapshot's files, which the [#receive] of every driver
     /// accepts. It preserves owners, modes, links, attributes and devices, and fails before its end
     /// if a file is unreadable.

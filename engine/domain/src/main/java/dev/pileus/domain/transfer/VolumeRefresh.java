@@ -1,6 +1,7 @@
 package dev.pileus.domain.transfer;
 
 import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.storage.ImportQuota;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -48,12 +49,13 @@ public final class VolumeRefresh {
 
         /// Returns a `RefreshSource` that first applies the target volume's quota to the temporary
         /// clone, so that the transfer cannot write more than that.
-        default RefreshSource within(VolumeSettings settings) {
+        default RefreshSource within(ImportQuota quota) {
             return (clone, snapshots) -> {
-                if (settings.size() > 0) {
-                    clone.resize(settings.size());
+                if (quota.settings().size() > 0) {
+                    clone.resize(quota.settings().size());
                 }
                 update(clone, snapshots);
+                quota.check(clone);
             };
         }
     }

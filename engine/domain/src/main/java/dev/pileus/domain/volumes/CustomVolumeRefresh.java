@@ -12,6 +12,7 @@ import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Restrictions;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
@@ -141,8 +142,11 @@ public final class CustomVolumeRefresh {
                     .checkSnapshots();
         }
         requireUnused(volume);
-        procedure.fromOutside(
-                volume.id(), rows, excludeOlder, source.within(places.settings(volume)));
+        var settings = places.settings(volume);
+        var quota =
+                database.read(reader ->
+                        DiskLimits.importQuota(reader, volume.project(), volume.pool(), settings));
+        procedure.fromOutside(volume.id(), rows, excludeOlder, source.within(quota));
     }
 
     private void requireUnused(StoredVolume volume) {

@@ -9,9 +9,11 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.ImportQuota;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.time.InstantSource;
@@ -105,6 +107,12 @@ public final class IncompleteVolumes {
                             drawn);
                 });
         return database.readLatest(reader -> VolumesService.again(reader, draft));
+    }
+
+    ImportQuota importQuota(StoredVolume volume) {
+        var settings = places.settings(volume);
+        return database.read(reader ->
+                DiskLimits.importQuota(reader, volume.project(), volume.pool(), settings));
     }
 
     static StoredVolume requireRoom(Reader reader, StoredVolume draft) {

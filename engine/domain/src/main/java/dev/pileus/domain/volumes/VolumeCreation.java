@@ -68,8 +68,7 @@ public final class VolumeCreation {
                 volume,
                 _ -> {
                     var staged = places.incoming(volume);
-                    staged.create(places.settings(volume));
-                    files.fill(staged);
+                    incomplete.importQuota(volume).fill(staged, files);
                     staged.moveTo(places.of(volume));
                 });
     }

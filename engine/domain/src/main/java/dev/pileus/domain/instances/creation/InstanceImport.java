@@ -19,6 +19,7 @@ import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.instances.creation.ImportedInstance.ImportedSnapshot;
 import dev.pileus.domain.instances.rules.DeviceChecks;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.instances.rules.InstanceRules;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.operations.Progress;
@@ -107,8 +108,11 @@ public final class InstanceImport {
                 instance -> {
                     var volume = volumes.of(instance);
                     var staged = volume.temporary(Purpose.INCOMING, instance.id());
-                    staged.create(volumes.settings(instance));
-                    files.fill(staged);
+                    var settings = volumes.settings(instance);
+                    database.read(reader ->
+                                    DiskLimits.importQuota(
+                                            reader, project, staged.pool(), settings))
+                            .fill(staged, files);
                     // Stores the imported UUID and MAC addresses. Fails if the instance's row was
                     // deleted meanwhile: a new instance may own its name and volume.
                     database.change(reader ->

@@ -18,6 +18,7 @@ import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.instances.power.InstanceRunner;
+import dev.pileus.domain.instances.rules.DiskLimits;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
@@ -142,8 +143,12 @@ public final class InstanceRefresh {
             ProjectRoom.require(reader, instance.project());
             return instance;
         });
-        procedure.fromOutside(
-                instance.id(), offered, excludeOlder, source.within(volumes.settings(instance)));
+        var settings = volumes.settings(instance);
+        var pool = volumes.of(instance).pool();
+        var quota =
+                database.read(reader ->
+                        DiskLimits.importQuota(reader, instance.project(), pool, settings));
+        procedure.fromOutside(instance.id(), offered, excludeOlder, source.within(quota));
     }
 
     private static StoredInstance original(

@@ -7,7 +7,10 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.options.VolumeSizes;
+import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.ImportQuota;
+import dev.pileus.domain.storage.VolumeSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -101,6 +104,19 @@ public final class DiskLimits {
     /// Checks that the project stays within `limits.disk` with one more image of the given size.
     public void checkImage(long bytes) {
         check(() -> roots(""), 0, List.of(), bytes);
+    }
+
+    /// Returns the quota for files that arrive from outside the cluster in a project's volume.
+    public static ImportQuota importQuota(
+            Reader reader, String project, String pool, VolumeSettings settings) {
+        var config = Projects.known(reader, project).config();
+        return new ImportQuota(
+                settings,
+                Stream.of(TOTAL, OF_POOL + pool)
+                        .filter(config::containsKey)
+                        .map(config::get)
+                        .mapToLong(VolumeSizes::bytes)
+                        .min());
     }
 
     /// Returns the bytes that count against `limits.disk`; a disk without a size counts as 0.

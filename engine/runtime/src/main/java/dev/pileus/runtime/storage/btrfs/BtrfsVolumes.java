@@ -240,7 +240,14 @@ final class BtrfsVolumes extends DirVolumes {
         }
     }
 
-    @Override
+    /// Leaves out nested subvolumes, unless the kernel has stopped counting.
+@Override public long quotaUsage(VolumeName volume) {
+try (var subvolume = BtrfsDirectory.at(path(volume))) {
+ return new QuotaGroups(subvolume).used(subvolume.subvolume()).orElseGet(() -> super.usage(volume, CURRENT).used());
+} catch (IOException e) { throw refusal("measure", path(volume), e); }
+}
+
+@Override
     public void tidy() {
         super.tidy();
         try (var root = BtrfsDirectory.at(pool)) {
