@@ -69,7 +69,7 @@ public final class IncomingCopies {
             }
             differences.receive(staged, part.snapshot(), stream);
             if (part.last()) {
-                staged.filled(settings);
+                staged.filled(settings, part.usage());
             }
         } catch (ApiException refused) {
             VolumeDifferences.drain(stream);
@@ -84,7 +84,9 @@ public final class IncomingCopies {
     ///   snapshots and is sent repeatedly if it runs
     /// @param first whether no other part of this migration has been sent
     /// @param last whether no other part follows
-    public record ReceiveFiles(String attempt, String snapshot, boolean first, boolean last)
+    /// @param usage in the last part, the bytes that count against the source's quota; 0 if unknown
+    public record ReceiveFiles(
+            String attempt, String snapshot, boolean first, boolean last, long usage)
             implements Message.Command {}
 
     /// Gives the received volume its final name, if the instance is located on this member.

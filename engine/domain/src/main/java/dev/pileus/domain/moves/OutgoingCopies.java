@@ -67,7 +67,7 @@ public final class OutgoingCopies {
             }
             shutdown.run();
             volume.expectRename();
-            outgoing.send(volume, VolumeDriver.CURRENT, parts.last());
+            outgoing.send(volume, VolumeDriver.CURRENT, parts.last(volume.countedUsage()));
         }
     }
 
@@ -97,11 +97,11 @@ public final class OutgoingCopies {
         }
 
         StreamSink next(String snapshot) {
-            return sink(new ReceiveFiles(attempt, snapshot, first, false));
+            return sink(new ReceiveFiles(attempt, snapshot, first, false, 0));
         }
 
-        StreamSink last() {
-            return sink(new ReceiveFiles(attempt, VolumeDriver.CURRENT, first, true));
+        StreamSink last(long usage) {
+            return sink(new ReceiveFiles(attempt, VolumeDriver.CURRENT, first, true, usage));
         }
 
         private StreamSink sink(ReceiveFiles part) {

@@ -2,6 +2,7 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.base.internal.Sizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -37,10 +38,12 @@ public final class PoolVolume {
     }
 
     /// Returns whether a copy from another pool or member must arrive as differences, to keep its
-/// nested subvolumes or the space that its snapshots share.
-public boolean needsDifferences(boolean withSnapshots) { return driver.hasSubvolumes() || (withSnapshots && has(PoolFeature.COPY_ON_WRITE)); }
+    /// nested subvolumes or the space that its snapshots share.
+    public boolean needsDifferences(boolean withSnapshots) {
+        return driver.hasSubvolumes() || (withSnapshots && has(PoolFeature.COPY_ON_WRITE));
+    }
 
-/// Returns the volume of another name and the same kind in this pool.
+    /// Returns the volume of another name and the same kind in this pool.
     public PoolVolume sibling(String other) {
         return new PoolVolume(pool, driver, new VolumeName(name.kind(), other));
     }
@@ -89,6 +92,24 @@ public boolean needsDifferences(boolean withSnapshots) { return driver.hasSubvol
     public void filled(VolumeSettings settings) {
         if (driver.hasSoftQuotas() && settings.size() > 0) {
             resize(settings.size());
+        }
+    }
+
+    /// Works as [#filled(VolumeSettings)] for a copy, which takes more space than its source if
+    /// files shared or compressed their data there.
+    ///
+    /// @param sourceUsage the source's [#countedUsage]
+    /// @throws ApiException 400 if the source fitted the size, and the copy could not be written to
+    public void filled(VolumeSettings settings, long sourceUsage) {
+        filled(settings);
+        if (sourceUsage > 0 && sourceUsage < settings.size()) {
+            var needed = countedUsage();
+            if (needed > Math.max(settings.size(), withMargin(sourceUsage))) {
+                throw new ApiException(
+                        400,
+                        "The files would take %s on the target, more than the size of %s, since shared or compressed data is copied in full. Raise the size first"
+                                .formatted(Sizes.words(needed), Sizes.words(settings.size())));
+            }
         }
     }
 
@@ -239,15 +260,21 @@ public boolean needsDifferences(boolean withSnapshots) { return driver.hasSubvol
         return driver.usage(name, snapshot);
     }
 
-    boolean hasSoftQuotas() { return driver.hasSoftQuotas(); }
+    public boolean hasSoftQuotas() {
+        return driver.hasSoftQuotas();
+    }
 
-long quotaUsage() { return driver.quotaUsage(name); }
+    public long countedUsage() {
+        return driver.countedUsage(name);
+    }
 
-/// Adds 1 MiB and 2 %, by which the same files may take more space in another volume. The result
-/// can be doubled without an overflow.
-static long withMargin(long bytes) { return Math.min(bytes, Long.MAX_VALUE / 4) + bytes / 50 + (1 << 20); }
+    /// Adds 1 MiB and 2 %, by which the same files may take more space in another volume. The
+    /// result can be doubled without an overflow.
+    public static long withMargin(long bytes) {
+        return Math.min(bytes, Long.MAX_VALUE / 4) + bytes / 50 + (1 << 20);
+    }
 
-public InputStream send(String snapshot) {
+    public InputStream send(String snapshot) {
         return driver.send(name, snapshot);
     }
 

@@ -151,16 +151,21 @@ public interface VolumeDriver {
     }
 
     /// Returns whether a volume can hold subvolumes, which [#send] turns into directories.
-default boolean hasSubvolumes() { return false; }
+    default boolean hasSubvolumes() {
+        return false;
+    }
 
-/// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
+    /// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
     /// files.
     ///
     /// @param snapshot may be [#CURRENT]
     Usage usage(VolumeName volume, String snapshot);
 
-/// Returns the bytes that count against the quota of a volume that has one.
-default long quotaUsage(VolumeName volume) { return usage(volume, CURRENT).used(); }
+    /// Returns the bytes that count against a volume's quota, without its nested subvolumes; 0 if
+    /// they are not counted. Takes no more than a few system calls.
+    default long countedUsage(VolumeName volume) {
+        return 0;
+    }
 
     /// Opens a stream of a volume's or snapshot's files, which the [#receive] of every driver
     /// accepts. It preserves owners, modes, links, attributes and devices, and fails before its end

@@ -80,7 +80,7 @@ public final class DifferencePulls {
     /// [DifferencePulls#pull].
     @FunctionalInterface
     public interface Puller {
-        void pull(Origin origin, PoolVolume volume, List<String> snapshots)
+        long pull(Origin origin, PoolVolume volume, List<String> snapshots)
                 throws InterruptedException;
     }
 
@@ -120,7 +120,8 @@ public final class DifferencePulls {
     /// transferring only differences.
     ///
     /// @param snapshots the names to give to the copied snapshots, oldest first
-    public void pull(Origin origin, PoolVolume volume, List<String> snapshots)
+    /// @return the bytes that count against the source's quota; 0 if unknown
+    public long pull(Origin origin, PoolVolume volume, List<String> snapshots)
             throws InterruptedException {
         var request = new Pull(ids.get().toString(), here.id(), origin);
         var receiver = new Receiver(volume, snapshots);
@@ -135,6 +136,7 @@ public final class DifferencePulls {
                             peers.send(member(origin.member()), request, description);
                         }
                     });
+            return receiver.sourceUsage;
         } finally {
             receivers.remove(request.id());
             receiver.close();
@@ -164,7 +166,8 @@ public final class DifferencePulls {
             throws InterruptedException {
         var parts = request.origin().parts();
         for (var index = 0; index < parts.size(); index++) {
-            var sink = sink(request, new Part(request.id(), index));
+            var usage = parts.get(index) == OWN_FILES ? source.volume().countedUsage() : 0;
+            var sink = sink(request, new Part(request.id(), index, usage));
             if (parts.get(index) == OWN_FILES) {
                 sendOwnFiles(outgoing, source.volume(), request.origin().row(), sink);
                 continue;
@@ -207,6 +210,7 @@ public final class DifferencePulls {
                 throw unknown();
             }
             receiver.receive(part.index(), stream);
+            receiver.sourceUsage = part.usage();
             return new Done();
         } catch (ApiException refused) {
             VolumeDifferences.drain(stream);
@@ -228,6 +232,7 @@ public final class DifferencePulls {
         private final PoolVolume volume;
         private final List<String> snapshots;
         private boolean closed;
+        private volatile long sourceUsage;
 
         Receiver(PoolVolume volume, List<String> snapshots) {
             this.volume = volume;
@@ -257,5 +262,7 @@ public final class DifferencePulls {
 
     /// The message that carries the difference for one snapshot, or for the current files, in
     /// response to a [Pull].
-    record Part(String pull, int index) implements Message.Command {}
+    ///
+    /// @param usage the bytes that count against the source's quota; 0 if unknown
+    record Part(String pull, int index, long usage) implements Message.Command {}
 }

@@ -2,7 +2,6 @@ package dev.pileus.domain.transfer;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.OpenSnapshot;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeDriver;
@@ -81,28 +80,42 @@ public final class VolumeDifferences implements VolumeCopier {
     public void copy(
             PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
             throws InterruptedException {
-        if (target.pool().equals(source.pool()) || !target.needsDifferences(!snapshots.isEmpty())) { target.createCopyOf(source, snapshots, settings); }
-else { transfer(target, source, snapshots, VolumeDriver.CURRENT, settings); }
-}
+        if (target.pool().equals(source.pool()) || !target.needsDifferences(!snapshots.isEmpty())) {
+            target.createCopyOf(source, snapshots, settings);
+        } else {
+            transfer(target, source, snapshots, VolumeDriver.CURRENT, settings);
+        }
+    }
 
-@Override public void copySnapshot(PoolVolume target, PoolVolume source, String snapshot, VolumeSettings settings) throws InterruptedException {
-if (target.pool().equals(source.pool()) || !target.needsDifferences(false)) { target.createFrom(source, snapshot, settings); }
-else { transfer(target, source, List.of(), snapshot, settings); }
-}
+    @Override
+    public void copySnapshot(
+            PoolVolume target, PoolVolume source, String snapshot, VolumeSettings settings)
+            throws InterruptedException {
+        if (target.pool().equals(source.pool()) || !target.needsDifferences(false)) {
+            target.createFrom(source, snapshot, settings);
+        } else {
+            transfer(target, source, List.of(), snapshot, settings);
+        }
+    }
 
-/// Copies a volume as differences.
-///
-/// @param last the snapshot that becomes the target's files; may be [VolumeDriver#CURRENT]
-private void transfer(PoolVolume target, PoolVolume source, List<String> snapshots, String last, VolumeSettings settings) throws InterruptedException {
-target.createToFill(settings);
+    /// Copies a volume as differences.
+    ///
+    /// @param last the snapshot that becomes the target's files; may be [VolumeDriver#CURRENT]
+    private void transfer(
+            PoolVolume target,
+            PoolVolume source,
+            List<String> snapshots,
+            String last,
+            VolumeSettings settings)
+            throws InterruptedException {
+        target.createToFill(settings);
         try (var outgoing = toEmpty()) {
             for (var snapshot : snapshots) {
                 outgoing.send(source, snapshot, stream -> receive(target, snapshot, stream));
             }
-            outgoing.send(
-                    source, last, stream -> receive(target, VolumeDriver.CURRENT, stream));
+            outgoing.send(source, last, stream -> receive(target, VolumeDriver.CURRENT, stream));
         }
-        target.filled(settings);
+        target.filled(settings, last.isEmpty() ? source.countedUsage() : 0);
     }
 
     /// Drains a refused stream, since a sender reads the response only after sending the whole

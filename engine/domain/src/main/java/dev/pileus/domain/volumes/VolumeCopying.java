@@ -13,7 +13,6 @@ import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
@@ -110,12 +109,14 @@ public final class VolumeCopying {
         // still writing.
         var staged = places.incoming(volume);
         var samePool = source.member() == here.id() && source.pool().equals(volume.pool());
-if (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty())) { pullDifferences(source, snapshot, volume, staged); } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
+        if (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty())) {
+            pullDifferences(source, snapshot, volume, staged);
+        } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =
                     sender.find(VolumeSender.Read.of(source, snapshot))
                             .orElseThrow(Volumes::unknown);
             staged.createFrom(from.volume(), from.snapshot(), places.settings(volume));
-        
+
         } else {
             staged.create(places.settings(volume));
             for (var brought : volume.snapshots()) {
@@ -132,19 +133,28 @@ if (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty())) { pullD
         staged.moveTo(places.of(volume));
     }
 
-    private void pullDifferences(StoredVolume source, String snapshot, StoredVolume volume, PoolVolume staged)
+    private void pullDifferences(
+            StoredVolume source, String snapshot, StoredVolume volume, PoolVolume staged)
             throws InterruptedException {
         var names = volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList();
         var parts =
                 Stream.concat(
                         names.stream().map(name -> VolumeSnapshotsService.known(source, name).id()),
-                        Stream.of(snapshot.isEmpty() ? DifferencePulls.OWN_FILES : VolumeSnapshotsService.known(source, snapshot).id()));
+                        Stream.of(
+                                snapshot.isEmpty()
+                                        ? DifferencePulls.OWN_FILES
+                                        : VolumeSnapshotsService.known(source, snapshot).id()));
         staged.createToFill(places.settings(volume));
-        puller.pull(
-                new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts.toList()),
-                staged,
-                names);
-        staged.filled(places.settings(volume));
+        var sourceUsage =
+                puller.pull(
+                        new Origin(
+                                source.member(),
+                                VolumeName.Kind.CUSTOM,
+                                source.id(),
+                                parts.toList()),
+                        staged,
+                        names);
+        staged.filled(places.settings(volume), sourceUsage);
     }
 
     /// Copies one snapshot, or the current files, of a source volume on any member.

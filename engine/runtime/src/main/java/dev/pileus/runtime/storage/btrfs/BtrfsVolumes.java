@@ -190,9 +190,12 @@ final class BtrfsVolumes extends DirVolumes {
         folders.delete(path);
     }
 
-    @Override public boolean hasSubvolumes() { return true; }
+    @Override
+    public boolean hasSubvolumes() {
+        return true;
+    }
 
-@Override
+    @Override
     public boolean hasSoftQuotas() {
         return true;
     }
@@ -240,14 +243,16 @@ final class BtrfsVolumes extends DirVolumes {
         }
     }
 
-    /// Leaves out nested subvolumes, unless the kernel has stopped counting.
-@Override public long quotaUsage(VolumeName volume) {
-try (var subvolume = BtrfsDirectory.at(path(volume))) {
- return new QuotaGroups(subvolume).used(subvolume.subvolume()).orElseGet(() -> super.usage(volume, CURRENT).used());
-} catch (IOException e) { throw refusal("measure", path(volume), e); }
-}
+    @Override
+    public long countedUsage(VolumeName volume) {
+        try (var subvolume = BtrfsDirectory.at(path(volume))) {
+            return new QuotaGroups(subvolume).used(subvolume.subvolume()).orElse(0);
+        } catch (IOException e) {
+            throw refusal("measure", path(volume), e);
+        }
+    }
 
-@Override
+    @Override
     public void tidy() {
         super.tidy();
         try (var root = BtrfsDirectory.at(pool)) {
