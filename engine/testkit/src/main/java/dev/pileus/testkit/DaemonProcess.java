@@ -81,12 +81,9 @@ final class DaemonProcess {
         namespace = Optional.of(own);
     }
 
-    /// Selects whether a Pileus daemon runs the previous release or this build from its next start
-    /// on.
-    ///
-    /// @param previous whether to run the previous release instead of this build
-    synchronized void usePreviousRelease(boolean previous) {
-        otherLauncher = previous ? Optional.of(PreviousRelease.launcher()) : Optional.empty();
+    /// Selects the release that a Pileus daemon runs from its next start on; empty for this build.
+    synchronized void useRelease(Optional<PreviousRelease> release) {
+        otherLauncher = release.map(PreviousRelease::launcher);
     }
 
     /// Sets the executable that an Incus or LXD daemon runs from its next start on.

@@ -1,5 +1,7 @@
 package dev.pileus.testkit;
 
+import java.util.Optional;
+
 /// A cluster of our own engine, each member a process, formed by the stock client of Incus.
 public final class PileusCluster extends RealCluster {
     /// The `udhcpc` script that applies a DHCP lease, which a distribution's image would include.
@@ -25,29 +27,39 @@ public final class PileusCluster extends RealCluster {
         return cluster;
     }
 
-    /// Starts a cluster of the previous release; see [RealPreviousRelease].
+    /// Starts a cluster of the last release with an older schema; see [RealPreviousRelease].
     public static PileusCluster startPreviousRelease(ClusterOptions options) {
-        var _ = PreviousRelease.launcher(); // a failed build then leaves no cluster folder
+        return start(options, PreviousRelease.OLDER_SCHEMA);
+    }
+
+    /// Starts a cluster of the latest release; see [RealPreviousRelease].
+    public static PileusCluster startLatestRelease(ClusterOptions options) {
+        return start(options, PreviousRelease.LATEST);
+    }
+
+    private static PileusCluster start(ClusterOptions options, PreviousRelease release) {
+        var _ = release.launcher(); // a failed build then leaves no cluster folder
         var cluster = new PileusCluster(options);
-        options.members().forEach(member -> cluster.daemon(member).usePreviousRelease(true));
+        options.members()
+                .forEach(member -> cluster.daemon(member).useRelease(Optional.of(release)));
         cluster.form();
         return cluster;
     }
 
     /// Stops a member's daemon and starts this build in its place, without waiting for it.
     public void upgrade(String member) {
-        restart(member, false);
+        restart(member, Optional.empty());
     }
 
-    /// Stops a member's daemon and starts the previous release in its place, without waiting for
-    /// it.
+    /// Stops a member's daemon and starts that of [#startPreviousRelease] in its place, without
+    /// waiting for it.
     public void downgrade(String member) {
-        restart(member, true);
+        restart(member, Optional.of(PreviousRelease.OLDER_SCHEMA));
     }
 
-    private void restart(String member, boolean previous) {
+    private void restart(String member, Optional<PreviousRelease> release) {
         stopDaemon(member);
-        daemon(member).usePreviousRelease(previous);
+        daemon(member).useRelease(release);
         launchDaemon(member);
     }
 

@@ -10,41 +10,48 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Optional;
 
-/// The daemon of the previous release, built once from the git history and kept in the user's cache
+/// The daemon of an earlier release, built once from the git history and kept in the user's cache
 /// folder, which `mvn clean` does not touch.
-final class PreviousRelease {
+enum PreviousRelease {
+    /// The last release with an older database schema.
+    OLDER_SCHEMA("88053788"),
+    LATEST("fde26e25");
+
     /// The build directory of each module under the Maven profile `unchecked`, with which the
     /// previous release is built.
     static final String BUILD = "target/unchecked/target";
 
-    private static final String COMMIT = "88053788";
     private static final Duration BUILT_WITHIN = Duration.ofMinutes(15);
 
-    private PreviousRelease() {}
+    private final String commit;
+
+    PreviousRelease(String commit) {
+        this.commit = commit;
+    }
 
     /// Describes why the release cannot be built; empty if it can.
-    static Optional<String> missing() {
+    Optional<String> missing() {
         return ProgramPaths.find("git").isPresent()
-                        && Command.of("git", "cat-file", "-e", COMMIT + "^{commit}")
+                        && Command.of("git", "cat-file", "-e", commit + "^{commit}")
                                         .run()
                                         .exitCode()
                                 == 0
                 ? Optional.empty()
                 : Optional.of(
                         "Upgrade tests need git and the commit %s in this clone: git fetch --unshallow"
-                                .formatted(COMMIT));
+                                .formatted(commit));
     }
 
     /// Returns the release's launcher script, after building its daemon if necessary. A file lock
     /// keeps other JVMs from building at the same time.
-    static synchronized Path launcher() {
-        var folder = cache().resolve("release-" + COMMIT);
+    synchronized Path launcher() {
+        var folder = cache().resolve("release-" + commit);
         var complete = folder.resolve("complete");
         try {
             Files.createDirectories(cache());
             try (var lock =
                     FileChannel.open(
-                            cache().resolve("release.lock"),
+                            cache().resolve("release-" + commit + ".lock"),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE)) {
                 lock.lock();
@@ -69,11 +76,11 @@ final class PreviousRelease {
     }
 
     /// Replaces the folder, which an interrupted build may have left, with the release's sources.
-    private static void export(Path folder) throws IOException {
+    private void export(Path folder) throws IOException {
         Command.of("rm", "-rf", folder.toString()).output();
         var archive = Files.createDirectories(folder).resolve("sources.tar");
         var clone = Command.of("git", "rev-parse", "--show-toplevel").output();
-        Command.of("git", "-C", clone, "archive", "-o", archive.toString(), COMMIT).output();
+        Command.of("git", "-C", clone, "archive", "-o", archive.toString(), commit).output();
         Command.of("tar", "-xf", archive.toString(), "-C", folder.toString()).output();
         Files.delete(archive);
     }

@@ -26,13 +26,43 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 
-/// A cluster goes from the previous release, whose schema is 16, to this build.
+/// A cluster goes to this build from the latest release, and from the one whose schema is 16.
 @RealPileus
 @RealContainers
 @RealPreviousRelease
 class UpgradeIT {
     private static final List<String> NAMES = List.of("m1", "m2", "m3");
     private static final String BACKUP = "database/global/database.schema-16.db";
+
+    @Test
+    void membersOfTheLatestReleaseWorkWithUpgradedOnesAndContainersStillStart() {
+        try (var cluster = PileusCluster.startLatestRelease(ClusterOptions.size(3))) {
+            awaitVoters(cluster);
+            NAMES.forEach(member -> cluster.launch("on-" + member, member));
+            cluster.launch("roamer", "m3");
+            cluster.incus("exec", "roamer", "--", "sh", "-c", "echo kept >/note");
+            cluster.incus("stop", "roamer", "--force");
+            var pids = pids(cluster);
+
+            for (var member : NAMES) {
+                cluster.upgrade(member);
+                admin(cluster, member, "waitready", "-t", "120");
+                awaitStatuses(cluster, member, "Online", "Online", "Online");
+                cluster.clientAt("m3", "config", "set", "user.last=" + member);
+                assertThat(cluster.clientAt("m1", "config", "get", "user.last")).isEqualTo(member);
+                cluster.clientAt("m1", "exec", "on-m3", "--", "true");
+                cluster.clientAt("m3", "exec", "on-m1", "--", "true");
+                cluster.clientAt("m1", "move", "roamer", "--target", "m1");
+                cluster.clientAt("m1", "move", "roamer", "--target", "m3");
+            }
+
+            assertThat(pids(cluster)).isEqualTo(pids);
+            NAMES.forEach(member -> cluster.incus("restart", "on-" + member, "--force"));
+            assertThat(pids(cluster)).doesNotContainAnyElementsOf(pids).allMatch(pid -> pid > 0);
+            cluster.incus("start", "roamer");
+            assertThat(cluster.incus("exec", "roamer", "--", "cat", "/note")).isEqualTo("kept");
+        }
+    }
 
     @Test
     void oldMembersServeUntilTheLastIsUpgradedAndNoContainerRestarts() throws IOException {
