@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 
 /// Measures how soon a daemon serves again after a clean stop, and how soon a cluster of three
 /// takes writes again after its leader was killed. Only one product runs at a time.
-record Restarts(Results results) {
+record RestartTimes(Results results) {
 
     private static final int REPEATS = 3;
     private static final Duration SETTLING = Duration.ofSeconds(2);
