@@ -1,11 +1,12 @@
 package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.tar.TarRepair;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.runtime.HostPipe;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,9 +118,6 @@ final class TarballWriter implements ArchiveWriter {
                         "--directory=" + folder,
                         "--format=posix",
                         "--pax-option=delete=atime,delete=ctime",
-                        // Keeps tar from padding after the end marker, so that the marker can be
-                        // cut off.
-                        "--blocking-factor=1",
                         "--warning=none",
                         "--numeric-owner",
                         "--xattrs",
@@ -133,22 +131,17 @@ final class TarballWriter implements ArchiveWriter {
         }
         command.addAll(selection);
         try (var tar = HostPipe.from(command)) {
-            copyWithoutEnd(tar.output());
-            tar.requireSuccess(500);
-        }
-    }
-
-    private void copyWithoutEnd(InputStream input) throws IOException, InterruptedException {
-        var buffer = new byte[END_MARKER + BUFFER];
-        var held = 0;
-        for (int count; (count = input.read(buffer, held, buffer.length - held)) >= 0; ) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
+            try {
+                TarRepair.copyEntries(tar.output(), tarball);
+            } catch (EOFException e) {
+                // Prefers tar's own error, unless it is the client that has gone and tar still
+                // runs.
+                if (tar.output().read() < 0) {
+                    tar.requireSuccess(500);
+                }
+                throw e;
             }
-            var ready = Math.max(0, held + count - END_MARKER);
-            tarball.write(buffer, 0, ready);
-            held += count - ready;
-            System.arraycopy(buffer, ready, buffer, 0, held);
+            tar.requireSuccess(500);
         }
     }
 

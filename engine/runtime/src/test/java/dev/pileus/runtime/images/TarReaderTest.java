@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.base.internal.tar.AmbiguousEntryException;
 import dev.pileus.base.internal.tar.TarReader;
+import dev.pileus.base.internal.tar.TarRepair;
 import dev.pileus.runtime.HostPipe;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.nio.file.Files;
@@ -138,6 +140,53 @@ class TarReaderTest {
         var tar = reader(SPARSE + entry("file", '0', padded("1\n4095\n2\n") + "ab"));
 
         assertThat(tar.next().orElseThrow().space()).isEqualTo(8192);
+    }
+
+    /// The map has the form that GNU tar 1.34 writes for a file that grows twice during its scan.
+    @Test
+    void readsARepairedFileThatGrewWhileItWasArchived() throws Exception {
+        var grown = log("3\n8192\n810\n9002\n1\n9000\n0\n", "a".repeat(811)) + padded("b");
+
+        var tarball = repaired(grown + FILE + END) + END;
+
+        Files.writeString(folder.resolve("archive"), tarball, ISO_8859_1);
+        shell("mkdir tree; tar -xf archive -C tree");
+        assertThat(read(tarball)).containsExactly("file 0", "log 9000").isEqualTo(unpacked());
+        assertThat(folder.resolve("tree/log")).hasContent("\0".repeat(8192) + "a".repeat(808));
+    }
+
+    @Test
+    void repairDropsOnlyTheZerosBetweenSoundEntries() throws Exception {
+        var sparse = log("2\n8192\n808\n9000\n0\n", "\0".repeat(808));
+        var large = pax('x', "size=1024") + entry("large", '0', "") + END;
+
+        assertThat(repaired(sparse + padded("\0") + large + END)).isEqualTo(sparse + large);
+    }
+
+    @Test
+    void repairPassesAVeryLongMapUnlessItsFileHasGrown() throws Exception {
+        var map = "100001\n" + "0\n0\n".repeat(100_000);
+        var sound = log(map + "8999\n1\n", "a");
+
+        assertThat(repaired(sound)).isEqualTo(sound);
+        assertThatThrownBy(() -> repaired(log(map + "8999\n2\n", "ab")))
+                .hasMessageContaining("\"log\" changed while it was read");
+    }
+
+    private static String log(String map, String data) {
+        return pax(
+                        'x',
+                        "GNU.sparse.major=1",
+                        "GNU.sparse.minor=0",
+                        "GNU.sparse.name=log",
+                        "GNU.sparse.realsize=9000")
+                + entry("_", '0', padded(map) + data);
+    }
+
+    private static String repaired(String tarball) throws IOException, InterruptedException {
+        var output = new ByteArrayOutputStream();
+        TarRepair.copyEntries(new ByteArrayInputStream(tarball.getBytes(ISO_8859_1)), output);
+        return output.toString(ISO_8859_1);
     }
 
     private static TarReader reader(String tarball) {

@@ -1,6 +1,7 @@
 package dev.pileus.base.internal.tar;
 
 import java.io.IOException;
+import java.io.StreamCorruptedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +102,12 @@ final class SparseMap {
         }
     }
 
-    private long line(StringBuilder unread, Blocks content) throws IOException {
+    /// Reads the next number of a map of the PAX format 1.0.
+    static long line(StringBuilder unread, Blocks content) throws IOException {
         while (unread.indexOf("\n") < 0) {
-            require(unread.length() <= LONGEST_NUMBER);
+            if (unread.length() > LONGEST_NUMBER) {
+                throw new StreamCorruptedException("the map of a sparse file is malformed");
+            }
             unread.append(content.next());
         }
         var digits = unread.substring(0, unread.indexOf("\n"));

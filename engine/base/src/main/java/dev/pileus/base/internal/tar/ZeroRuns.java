@@ -63,7 +63,8 @@ public final class ZeroRuns {
         var tar = new TarReader(tarball);
         var entry = tar.next().orElseThrow(EOFException::new);
         var regions = between(holes, entry.size());
-        output.write(headers(tar, entry, regions).getBytes(StandardCharsets.ISO_8859_1));
+        var headers = headers(tar.header(), tar.records(), entry.name(), entry.size(), regions);
+        output.write(headers.getBytes(StandardCharsets.ISO_8859_1));
         var content = tar.position();
         for (var region : regions) {
             advance(tar, content + region.start(), OutputStream.nullOutputStream());
@@ -85,27 +86,29 @@ public final class ZeroRuns {
         return regions;
     }
 
-    private static String headers(TarReader tar, TarEntry entry, List<Run> regions) {
+    /// Returns the headers and the map of a sparse file with another entry's metadata.
+    static String headers(
+            TarHeader header, PaxRecords original, String name, long size, List<Run> regions) {
         var map =
                 TarHeader.padded(
                         regions.stream()
                                 .map(region -> region.start() + "\n" + region.length() + "\n")
                                 .collect(Collectors.joining("", regions.size() + "\n", "")));
         var records =
-                tar.records().all().stream()
+                original.all().stream()
                                 .filter(one -> !PaxRecords.isStructural(one.getKey()))
                                 .map(one -> PaxRecords.format(one.getKey(), one.getValue()))
                                 .collect(Collectors.joining())
                         + PaxRecords.format(SparseMap.KEY + "major", 1)
                         + PaxRecords.format(SparseMap.KEY + "minor", 0)
-                        + PaxRecords.format(SparseMap.KEY + "name", entry.name())
-                        + PaxRecords.format(SparseMap.KEY + "realsize", entry.size())
+                        + PaxRecords.format(SparseMap.KEY + "name", name)
+                        + PaxRecords.format(SparseMap.KEY + "realsize", size)
                         + PaxRecords.format(
                                 "size",
                                 map.length() + regions.stream().mapToLong(Run::length).sum());
-        return tar.header().derive('x', records.length())
+        return header.derive('x', records.length())
                 + TarHeader.padded(records)
-                + tar.header().derive('0', 0)
+                + header.derive('0', 0)
                 + map;
     }
 
