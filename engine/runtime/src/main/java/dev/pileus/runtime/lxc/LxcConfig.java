@@ -106,8 +106,9 @@ final class LxcConfig {
     private void devices(ContainerSpec launch) {
         lines.add(ControlGroups.setting("devices", "devices.deny", "a"));
         DEVICES.forEach(this::allow);
-        if (!launch.grants().mknod()) {
-            // Nested runtimes ask for the console, but a node made by mknod would be the host's.
+        if (launch.privileged()) {
+            // Allows the host's console, since nested runtimes add this rule to their own cgroups.
+            // In a user namespace they add none, and the container's console is a pseudo-terminal.
             allow("c 5:1 rwm");
         }
     }

@@ -37,6 +37,14 @@ class LxcConfigTest {
     }
 
     @Test
+    void deniesTheHostsConsoleUnlessPrivileged() {
+        assertThat(config(false, Map.of(), List.of()))
+                .contains("devices.deny = a")
+                .doesNotContain("c 5:1 ", "c 5:* ");
+        assertThat(config(true, Map.of(), List.of())).contains("devices.allow = c 5:1 rwm");
+    }
+
+    @Test
     void hasControlGroupsOfTheMember() {
         assertThat(config(false, Map.of(), List.of()))
                 .contains("lxc.cgroup.dir.container = pileus-test/p_c1")
