@@ -100,6 +100,11 @@ public final class BtrfsDirectory implements AutoCloseable {
                 }));
     }
 
+    /// Opens this directory for the calls that all file systems have.
+    public PathHandle handle() throws IOException {
+        return PathHandle.at(directory.path());
+    }
+
     /// Returns whether the directory is on btrfs at all; every other call fails if it is not.
     public boolean isOnBtrfs() throws IOException {
         return directory.whileOpen(arena -> {

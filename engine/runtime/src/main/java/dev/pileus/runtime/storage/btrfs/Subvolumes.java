@@ -69,11 +69,14 @@ final class Subvolumes {
             var next = open.pop();
             for (var nested : next.missing()) {
                 try (var original = parent.open(nested.id(), BtrfsDirectory.ROOT_INODE);
-                        var place = parent.open(next.id(), nested.parent())) {
+                        var place = parent.open(next.id(), nested.parent());
+                        var directory = place.handle()) {
+                    var before = directory.status();
                     place.removeDirectory(nested.name());
                     if (!snapshotOne(original, place, nested.name(), original.isReadOnly(), open)) {
                         return false;
                     }
+                    directory.setTimes(before.accessed(), before.modified());
                 } catch (ErrnoException e) {
                     if (e.errno() == ErrnoException.ENOENT || e.errno() == ErrnoException.ESTALE) {
                         return false;
