@@ -35,7 +35,7 @@ class SameTreesIT {
     private static final List<String> SNAPSHOTS = List.of("s0", "s1");
     private static final String LAYERS =
             """
-            btrfs subvolume create base; head -c 20M /dev/urandom > base/data
+            btrfs subvolume create base; head -c 6M /dev/urandom > base/data
             for i in 1 2 3 4; do btrfs subvolume snapshot base layer$i; done
             """;
 
@@ -144,7 +144,7 @@ class SameTreesIT {
 
     @Test
     void aContainerWithLayersCanWriteAfterAMoveAndAnImport() {
-        incus("create %s layers -s cow -d root,size=50MiB --target m1", PileusCluster.IMAGE);
+        incus("create %s layers -s cow -d root,size=16MiB --target m1", PileusCluster.IMAGE);
         shell(instance("m1", "cow", "layers").files(), LAYERS);
 
         incus("move layers --target m2");
@@ -153,10 +153,10 @@ class SameTreesIT {
 
         for (var name : List.of("layers", "restored")) {
             incus("start %s", name);
-            incus("exec %s -- touch /new", name);
+            incus("exec %s -- /bin/busybox touch /new", name);
         }
-        assertLimited(instance("m2", "cow", "layers"), 50);
-        assertLimited(instance("m1", "cow", "restored"), 50);
+        assertLimited(instance("m2", "cow", "layers"), 16);
+        assertLimited(instance("m1", "cow", "restored"), 16);
     }
 
     @Test
@@ -221,7 +221,7 @@ class SameTreesIT {
         shell(volume("m1", "cow", "nested").files(), LAYERS);
         incus("storage volume export cow nested %s --compression none", archive());
 
-        assertThatThrownBy(() -> importWithLimit(60))
+        assertThatThrownBy(() -> importWithLimit(20))
                 .hasMessageContaining("disk limit of the project");
     }
 
@@ -252,12 +252,17 @@ class SameTreesIT {
 
     private void assertSame(Place source, Place copy, List<String> snapshots) {
         var withSubvolumes = !source.pool().endsWith(DIR) && !copy.pool().endsWith(DIR);
-        assertThat(census(copy.files(), withSubvolumes))
-                .as("%s", copy.files())
-                .containsExactlyElementsOf(
-                        expected.computeIfAbsent(
-                                Map.entry(source, withSubvolumes),
-                                _ -> census(source.files(), withSubvolumes)));
+        var wanted =
+                expected.computeIfAbsent(
+                        Map.entry(source, withSubvolumes),
+                        _ -> census(source.files(), withSubvolumes));
+        var found = census(copy.files(), withSubvolumes);
+        assertThat(found)
+                .as(
+                        "%s lacks %s",
+                        copy.files(),
+                        wanted.stream().filter(line -> !found.contains(line)).toList())
+                .isEqualTo(wanted);
         snapshots.forEach(
                 name -> assertSame(source.snapshot(name), copy.snapshot(name), List.of()));
     }
