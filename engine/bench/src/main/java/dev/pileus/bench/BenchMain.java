@@ -96,7 +96,7 @@ public final class BenchMain implements Runnable {
             repeat("Rates", new Rates(results, out, Duration.ofSeconds(seconds))::measure, out);
         }
         if (everything || restarts) {
-            repeat("RestartTimes", new RestartTimes(results)::measure, out);
+            repeat("Restarts", new RestartTimes(results)::measure, out);
         }
         if (everything || btrfs) {
             new BtrfsLaunches(results, out).run(only, rounds);
