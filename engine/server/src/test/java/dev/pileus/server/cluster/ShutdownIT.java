@@ -41,6 +41,10 @@ class ShutdownIT {
                         assertThat(cluster.clusterMember("m1").status()).isEqualTo("Online");
                         assertThat(cluster.clusterMember("m2").status()).isEqualTo("Evacuated");
                     });
+            // "Evacuated" hides that m2 counts as offline until its next heartbeat
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> cluster.client("query", "/1.0?target=m2").contains("m2"));
 
             cluster.client("cluster", "restore", "m2", "--force");
             awaitRunning(cluster);
