@@ -27,6 +27,11 @@ public final class FxThread {
         }
     }
 
+    /// Returns whether windows are drawn without a display.
+    public static boolean drawsInMemory() {
+        return "headless".equalsIgnoreCase(System.getProperty("glass.platform"));
+    }
+
     /// Starts JavaFX and runs `first` on its thread. JavaFX ends with the last window.
     ///
     /// @throws UnsupportedOperationException when there is no display

@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
 import dev.pileus.desktop.shell.UnfinishedWork;
+import dev.pileus.desktop.shell.WindowPlace;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -228,7 +229,8 @@ public final class InstanceWindow {
         var messages = context.shell().messages().get();
         var open = context.lifetime().child();
         var root = new StackPane(new VBox(bar(open), content));
-        var scene = new Scene(root, 900, 600);
+        var scene = new Scene(root);
+        WindowPlace.centred(900, 600).apply(window);
         var question = terminals.layer(messages, open, scene);
         root.getChildren().add(question);
         // Handles the new-terminal shortcut in an event filter, since the terminal consumes every

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import javafx.geometry.Dimension2D;
-import javafx.geometry.Rectangle2D;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
@@ -17,7 +16,6 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +41,15 @@ public final class ShellWindow {
         this.shell = shell;
         this.settings = settings;
         this.stage = stage;
+        stage.setMinWidth(LEAST_WIDTH);
+        stage.setMinHeight(LEAST_HEIGHT);
         this.sizes = settings.read("panes", PaneSizes.class, PaneSizes.USUAL);
         shell.inspectorOpen().set(sizes.inspectorOpen());
         shell.activityOpen().set(sizes.activityOpen());
         shell.views().show(settings.read("view", View.Place.class, View.Place.MAP));
     }
 
-    /// Opens the window at its saved position and size.
+    /// Opens the window at its saved position and size, fitted to the screen.
     public void open() {
         settings.read("window", WindowPlace.class, WindowPlace.USUAL).apply(stage);
         show();
@@ -84,8 +84,7 @@ public final class ShellWindow {
         new WindowKeys(shell, scene).install();
         stage.getIcons().setAll(WindowIcons.all());
         stage.setScene(scene);
-        stage.setMinWidth(LEAST_WIDTH);
-        stage.setMinHeight(LEAST_HEIGHT);
+
         stage.setOnCloseRequest(request -> {
             request.consume();
             shell.unfinished()
@@ -141,39 +140,6 @@ public final class ShellWindow {
             double activityHeight,
             boolean activityOpen) {
         static final PaneSizes USUAL = new PaneSizes(340, true, 206, true);
-    }
-
-    /// The window's position and size, in screen coordinates.
-    record WindowPlace(double x, double y, double width, double height, boolean maximized) {
-        /// The default window placement: 1440 by 900 pixels, centred because it has no position.
-        static final WindowPlace USUAL = new WindowPlace(Double.NaN, Double.NaN, 1440, 900, false);
-
-        static WindowPlace of(Stage stage) {
-            return new WindowPlace(
-                    stage.getX(),
-                    stage.getY(),
-                    stage.getWidth(),
-                    stage.getHeight(),
-                    stage.isMaximized());
-        }
-
-        /// Positions the stage, or centres it if its title bar would be on no screen.
-        void apply(Stage stage) {
-            stage.setWidth(width);
-            stage.setHeight(height);
-            if (Screen.getScreensForRectangle(titleBar()).isEmpty()) {
-                stage.centerOnScreen();
-            } else {
-                stage.setX(x);
-                stage.setY(y);
-            }
-            stage.setMaximized(maximized);
-        }
-
-        private Rectangle2D titleBar() {
-            boolean known = !Double.isNaN(x) && !Double.isNaN(y) && width > 0;
-            return known ? new Rectangle2D(x, y, width, 30) : Rectangle2D.EMPTY;
-        }
     }
 
     /// Sizes a dialog's scroll pane to its content, so that it scrolls only if the window is too
