@@ -15,7 +15,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// or another lane, and dragging an instance to another member. Finds cards by layout position
 /// rather than by node, so that this works at every zoom.
 final class MapGestures {
-    private static final double ZOOM_STEP = 1.1;
 
     private final Pane root;
     private final Places places;
@@ -82,7 +80,7 @@ final class MapGestures {
         // the pressed node is replaced.
         root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::dragged);
         root.addEventFilter(MouseEvent.MOUSE_RELEASED, this::released);
-        stage.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
+        MapZoom.install(stage, () -> drag == null);
         stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::hovered);
         stage.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> hint.hide());
         // Registers the key filter on the scene, so that Esc cancels a drag whichever node has the
@@ -248,15 +246,6 @@ final class MapGestures {
 
     private boolean isOnExpected(Point2D point) {
         return isOver(stage, point) && stage.isExpectedAt(point);
-    }
-
-    private void scrolled(ScrollEvent event) {
-        if (event.getDeltaY() != 0 && drag == null) {
-            var factor = event.getDeltaY() > 0 ? ZOOM_STEP : 1 / ZOOM_STEP;
-            stage.lookThrough(
-                    stage.camera().zoomed(factor, new Point2D(event.getX(), event.getY())));
-            event.consume();
-        }
     }
 
     private void hovered(MouseEvent event) {
