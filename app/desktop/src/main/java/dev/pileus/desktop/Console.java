@@ -5,6 +5,7 @@ import dev.pileus.desktop.actions.Actions.Selection;
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.cloud.CloudActions;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.cluster.EntitySource;
@@ -62,6 +63,17 @@ final class Console {
             ConnectServices services,
             LookupSource lookups,
             Clock clock) {
+        this(options, settings, services, lookups, clock, Workstation.current());
+    }
+
+    /// Creates a console that follows the conventions of a given system.
+    Console(
+            CommandLineOptions options,
+            Settings settings,
+            ConnectServices services,
+            LookupSource lookups,
+            Clock clock,
+            Workstation workstation) {
         this.options = options;
         this.settings = settings;
         var remembered = RememberedLook.in(settings);
@@ -73,7 +85,7 @@ final class Console {
                 options.theme()
                         .or(remembered::shown)
                         .orElse(Theme.following(Platform.getPreferences().getColorScheme()));
-        var look = new Look(theme, language);
+        var look = new Look(theme, language, workstation);
         shell = new Shell(clock, language, look, new Actions(), new Selection());
         activity = new Activity(shell);
         inspector = new Inspector(shell, cluster, tasks);
@@ -187,6 +199,7 @@ final class Console {
                         lifetime);
         new ClusterStatus(shell, clock).follow(cluster, lifetime);
         SandboxProgram.ofThisConsole()
+                .filter(_ -> shell.look().workstation().canRunEngine())
                 .map(program ->
                         new SandboxStart(shell, tasks, lifetime, program, connections::open))
                 .ifPresent(SandboxStart::offer);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
@@ -28,10 +29,7 @@ public final class SampleConsole extends TestWindow {
     /// @param settings directory of the settings
     /// @param arguments of the command line
     public static SampleConsole open(Path settings, String... arguments) {
-        var console = new SampleConsole(settings, arguments);
-        Desktop.act(() -> console.shell().clusters().open().set(Optional.of(entry())));
-        console.show(SampleCluster.image());
-        return console;
+        return withoutCluster(settings, arguments).withCluster();
     }
 
     /// Opens the window as most tests want it: light, English, as large as the reference pictures,
@@ -43,10 +41,15 @@ public final class SampleConsole extends TestWindow {
 
     /// Opens the window without a cluster.
     public static SampleConsole withoutCluster(Path settings, String... arguments) {
-        return new SampleConsole(settings, arguments);
+        return on(Workstation.current(), settings, arguments);
     }
 
-    private SampleConsole(Path settings, String... arguments) {
+    /// Opens the window without a cluster, as on another system.
+    public static SampleConsole on(Workstation system, Path settings, String... arguments) {
+        return new SampleConsole(system, settings, arguments);
+    }
+
+    private SampleConsole(Workstation system, Path settings, String... arguments) {
         var options = CommandLineOptions.parse(arguments);
         var services = services(settings);
         console =
@@ -56,9 +59,17 @@ public final class SampleConsole extends TestWindow {
                                 Settings.in(settings),
                                 services,
                                 Desktop.NO_LOOKUP,
-                                Desktop.CLOCK));
+                                Desktop.CLOCK,
+                                system));
         Desktop.act(() -> console.open(console.createWindow(stage()), Optional.empty()));
         Desktop.settle();
+    }
+
+    /// Shows the sample cluster.
+    public SampleConsole withCluster() {
+        Desktop.act(() -> shell().clusters().open().set(Optional.of(entry())));
+        show(SampleCluster.image());
+        return this;
     }
 
     private static ClusterEntry entry() {

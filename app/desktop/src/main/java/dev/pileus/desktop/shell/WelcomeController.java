@@ -6,6 +6,7 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -26,6 +28,7 @@ final class WelcomeController {
     private final Messages messages;
     private final Lifetime lifetime;
 
+    @FXML private Label noEngine;
     @FXML private FlowPane ways;
     @FXML private VBox known;
 
@@ -37,6 +40,12 @@ final class WelcomeController {
 
     @FXML
     void initialize() {
+        noEngine.setText(
+                messages.text(
+                        shell.look().workstation().canRunEngine()
+                                ? "shell.welcome.consoleOnly"
+                                : "shell.welcome.needsLinux",
+                        Phrase.of("connect.add")));
         lifetime.follow(shell.actions().all(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showKnown);
@@ -54,6 +63,7 @@ final class WelcomeController {
                                 Comparator.comparing(
                                         action -> hasSaved && action.id().equals(SANDBOX)))
                         .toList();
+        Widgets.show(noEngine, offered.stream().noneMatch(action -> action.id().equals(SANDBOX)));
         boolean focused = ways.getChildren().stream().anyMatch(Node::isFocused);
         ways.getChildren().setAll(offered.stream().map(this::way).toList());
         if (!ways.getChildren().isEmpty()) {

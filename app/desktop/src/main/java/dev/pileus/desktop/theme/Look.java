@@ -2,6 +2,7 @@ package dev.pileus.desktop.theme;
 
 import dev.pileus.base.internal.PackagedText;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.model.text.Language;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// The theme and fonts of all windows, which can change while the windows are open. FX thread only.
 public final class Look {
+    private final Workstation workstation;
     private final Fonts fonts;
     private final Map<Theme, Palette> palettes = new EnumMap<>(Theme.class);
     private final ReadOnlyObjectWrapper<Theme> theme;
@@ -30,11 +32,21 @@ public final class Look {
     private final ReadOnlyObjectWrapper<Palette> palette;
 
     public Look(Theme theme, Language language) {
+        this(theme, language, Workstation.current());
+    }
+
+    public Look(Theme theme, Language language, Workstation workstation) {
+        this.workstation = workstation;
         this.fonts = new Fonts();
         this.theme = new ReadOnlyObjectWrapper<>(theme);
         this.language = new ReadOnlyObjectWrapper<>(language);
         this.palette = new ReadOnlyObjectWrapper<>(palette(theme));
         Application.setUserAgentStylesheet(theme.base());
+    }
+
+    /// Returns the system whose conventions the windows follow.
+    public Workstation workstation() {
+        return workstation;
     }
 
     /// Preloads the list of installed fonts and the icon font, so that the first window need not

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 @ExtendWith(Desktop.class)
 class WelcomeIT {
@@ -70,6 +74,43 @@ class WelcomeIT {
         Desktop.settle();
 
         assertThat(console.find("#way-connect-add", Button.class).isFocused()).isTrue();
+    }
+
+    @Test
+    void explainsAMissingSandboxOnlyWhileNoneIsOffered() {
+        assertThat(console.says("This package has no engine")).isTrue();
+
+        var sandbox =
+                Action.of(
+                        "sandbox.up",
+                        Phrase.of("sandbox.up"),
+                        MaterialDesignF.FLASK_OUTLINE,
+                        _ -> true,
+                        _ -> {});
+        Desktop.act(() -> console.shell().actions().add(sandbox, new Lifetime()));
+
+        assertThat(console.shows("#welcome-no-engine")).isFalse();
+    }
+
+    @Test
+    void leadsToConnectWhereTheEngineCannotRun() {
+        System.setProperty("pileus.door", "pileus");
+        try (var windows =
+                SampleConsole.on(
+                        Workstation.WINDOWS,
+                        Desktop.fresh(settings),
+                        "--lang=en",
+                        "--size=1280x640")) {
+            windows.photograph("welcome-windows");
+            assertThat(windows.says("the engine needs Linux")).isTrue();
+            assertThat(windows.shows("#way-sandbox-up")).isFalse();
+
+            Desktop.act(windows.find(".welcome-ways .accent", Button.class)::fire);
+
+            assertThat(windows.shows("#wizard")).isTrue();
+        } finally {
+            System.clearProperty("pileus.door");
+        }
     }
 
     @Test
