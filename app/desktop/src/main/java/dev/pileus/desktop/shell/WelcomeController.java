@@ -6,7 +6,6 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +44,7 @@ final class WelcomeController {
                         shell.look().workstation().canRunEngine()
                                 ? "shell.welcome.consoleOnly"
                                 : "shell.welcome.needsLinux",
-                        Phrase.of("connect.add")));
+                        messages.text("connect.add")));
         lifetime.follow(shell.actions().all(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showKnown);

@@ -102,7 +102,7 @@ class WelcomeIT {
                         "--lang=en",
                         "--size=1280x640")) {
             windows.photograph("welcome-windows");
-            assertThat(windows.says("the engine needs Linux")).isTrue();
+            assertThat(windows.says("the engine needs Linux. Choose “Add connection…”")).isTrue();
             assertThat(windows.shows("#way-sandbox-up")).isFalse();
 
             Desktop.act(windows.find(".welcome-ways .accent", Button.class)::fire);
