@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
@@ -80,7 +81,7 @@ public final class ConsoleMain {
                 options.driver()
                         .map(ConsoleDriver::clock)
                         .orElse(Clock.system(ZoneId.systemDefault()));
-        startScreen(options, clock, Look::loadFonts);
+        startScreen(options, clock, ConsoleMain::prepareToolkit);
         ConnectServices services;
         try {
             services = ConnectServices.in(directory, clock);
@@ -105,6 +106,16 @@ public final class ConsoleMain {
         }
         var first = connect(options, services, clock);
         FxThread.run(() -> open(result(console), result(window), first));
+    }
+
+    private static void prepareToolkit() {
+        if (Workstation.current() == Workstation.MAC) {
+            // Avoids "Quit java" in the application menu. JavaFX has no public API for the name,
+            // and
+            // ignores -Xdock:name.
+            com.sun.glass.ui.Application.GetApplication().setName("Pileus");
+        }
+        Look.loadFonts();
     }
 
     private static void startScreen(CommandLineOptions options, Clock clock, Runnable task)

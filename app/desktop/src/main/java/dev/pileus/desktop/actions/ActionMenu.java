@@ -1,5 +1,6 @@
 package dev.pileus.desktop.actions;
 
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
@@ -38,7 +39,7 @@ public final class ActionMenu {
 
     /// Shows a shortcut at the right edge of an item, without binding it.
     public static void showKeys(MenuItem item, KeyCombination keys) {
-        item.setAccelerator(new ShownKeys(keys.getDisplayText()));
+        item.setAccelerator(new ShownKeys(Workstation.current().name(keys)));
     }
 
     private static Action.Section position(Action action) {

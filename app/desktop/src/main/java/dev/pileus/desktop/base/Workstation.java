@@ -36,6 +36,11 @@ public enum Workstation {
         return this == MAC ? key.isMetaDown() : key.isControlDown();
     }
 
+    /// Returns a key, such as `K`, combined with the modifier of shortcuts.
+    public KeyCombination shortcut(String key) {
+        return KeyCombination.valueOf((this == MAC ? "Meta+" : "Ctrl+") + key);
+    }
+
     /// Returns whether a key deletes the selection: Delete or, since a MacBook lacks that key,
     /// Cmd+Backspace. In a text field both only edit the text.
     public boolean deletes(KeyEvent key) {

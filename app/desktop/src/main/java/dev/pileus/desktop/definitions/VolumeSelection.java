@@ -23,7 +23,6 @@ import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.MenuButton;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
@@ -81,7 +80,7 @@ final class VolumeSelection {
     /// Consumes the Delete key while volumes are ticked, so that it deletes them instead of the
     /// pool.
     void handleKey(KeyEvent key) {
-        if (key.getCode() == KeyCode.DELETE && !ticked.isEmpty()) {
+        if (context.shell().look().workstation().deletes(key) && !ticked.isEmpty()) {
             key.consume();
             context.shell().perform(action(Kind.DELETE), CONSOLE);
         }

@@ -6,6 +6,7 @@ import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.instances.internal.FileTransfer;
@@ -98,12 +99,13 @@ final class FilesPane {
         table.setOnKeyPressed(key -> {
             if (key.getCode() == KeyCode.ENTER) {
                 enter();
+            } else if (Workstation.current().deletes(key)) {
+                deleteSelected();
             } else if (key.getCode() == KeyCode.BACK_SPACE) {
                 up();
-            } else if (key.getCode() == KeyCode.F5) {
+            } else if (key.getCode() == KeyCode.F5
+                    || (key.isShortcutDown() && key.getCode() == KeyCode.R)) {
                 open(folder);
-            } else if (key.getCode() == KeyCode.DELETE) {
-                deleteSelected();
             }
         });
         VBox.setVgrow(table, Priority.ALWAYS);

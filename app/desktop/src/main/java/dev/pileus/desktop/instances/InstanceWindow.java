@@ -3,6 +3,7 @@ package dev.pileus.desktop.instances;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.MacWindowKeys;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
 import dev.pileus.desktop.shell.UnfinishedWork;
 import dev.pileus.desktop.shell.WindowPlace;
@@ -27,6 +28,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Priority;
@@ -42,15 +44,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 /// A separate window with tabs for the terminals, files and logs of instances. Closes when the
 /// connection ends.
 public final class InstanceWindow {
-    private static final KeyCombination MORE_TERMINALS = KeyCombination.valueOf("Shortcut+Shift+T");
 
     private final ClusterContext context;
+    private final KeyCombination newTerminal;
     private final TabPane tabs = new TabPane();
     private final UnfinishedWork terminals = new UnfinishedWork();
     private Optional<Stage> stage = Optional.empty();
 
     public InstanceWindow(ClusterContext context) {
         this.context = context;
+        this.newTerminal = TerminalKeys.shortcut(context.shell().look().workstation(), KeyCode.T);
         tabs.setId("instance-tabs");
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.ALL_TABS);
         context.lifetime().atEnd(() -> stage.ifPresent(Stage::close));
@@ -238,13 +241,14 @@ public final class InstanceWindow {
         scene.addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 key -> {
-                    if (MORE_TERMINALS.match(key) && !question.isVisible()) {
+                    if (newTerminal.match(key) && !question.isVisible()) {
                         key.consume();
                         addTerminal();
                     }
                 });
         context.shell().look().dress(scene, open);
         window.setScene(scene);
+        MacWindowKeys.install(window, context.shell());
         window.getIcons().setAll(WindowIcons.all());
         window.setTitle(messages.text("instances.window", context.clusterName()));
         window.setOnCloseRequest(request -> {
@@ -269,7 +273,7 @@ public final class InstanceWindow {
         button.getStyleClass().add("plain");
         button.setFocusTraversable(false);
         button.setAccessibleText(words);
-        button.setTooltip(new Tooltip(words + "  " + MORE_TERMINALS.getDisplayText()));
+        button.setTooltip(new Tooltip(words + "  " + newTerminal.getDisplayText()));
         button.setOnAction(_ -> addTerminal());
         StackPane.setAlignment(button, Pos.TOP_RIGHT);
         return button;

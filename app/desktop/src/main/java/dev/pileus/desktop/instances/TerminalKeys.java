@@ -1,10 +1,12 @@
 package dev.pileus.desktop.instances;
 
+import dev.pileus.desktop.base.Workstation;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntFunction;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -16,48 +18,75 @@ final class TerminalKeys {
     private static final Set<KeyCode> COMMANDS = Set.of(KeyCode.C, KeyCode.V, KeyCode.F);
     private static final Set<KeyCode> PAGES = Set.of(KeyCode.PAGE_UP, KeyCode.PAGE_DOWN);
 
-    /// Whether Alt types characters instead of acting as a modifier, as the Option key does on
-    /// macOS, e.g. `|` on many layouts.
-    private static final boolean ALT_TYPES = System.getProperty("os.name").startsWith("Mac");
-
-    private static final boolean ALT_GRAPH_IS_CONTROL_ALT =
-            System.getProperty("os.name").startsWith("Windows");
-
+    private final Workstation workstation;
     private final IntFunction<byte @Nullable []> specialKeys;
 
     /// Creates a key encoder for one terminal.
     ///
     /// @param specialKeys returns the sequence for a key code in the terminal's current mode, or
     ///   null
-    TerminalKeys(IntFunction<byte @Nullable []> specialKeys) {
+    TerminalKeys(Workstation workstation, IntFunction<byte @Nullable []> specialKeys) {
+        this.workstation = workstation;
         this.specialKeys = specialKeys;
+    }
+
+    /// Returns a shortcut that no program in a terminal needs: Cmd on a Mac, otherwise Ctrl+Shift.
+    static KeyCombination shortcut(Workstation workstation, KeyCode key) {
+        return KeyCombination.valueOf(
+                (workstation == Workstation.MAC ? "Meta+" : "Ctrl+Shift+") + key.getName());
+    }
+
+    /// Returns whether a key must stay unconsumed, such as Cmd+H: macOS gets no consumed key.
+    boolean isForSystem(KeyEvent key) {
+        return workstation == Workstation.MAC
+                && key.isMetaDown()
+                && !isCommand(key)
+                && encode(key).isEmpty();
     }
 
     /// Returns whether a key is a shortcut for copy, paste, find or scrolling, and so is not sent
     /// to the instance.
-    static boolean isCommand(KeyEvent key) {
-        boolean shortcut = key.isShortcutDown() && (key.isMetaDown() || key.isShiftDown());
-        return (shortcut && COMMANDS.contains(key.getCode()))
+    boolean isCommand(KeyEvent key) {
+        return (COMMANDS.contains(key.getCode()) && shortcut(workstation, key.getCode()).match(key))
                 || (key.isShiftDown() && PAGES.contains(key.getCode()));
     }
 
     /// Returns the characters or escape sequence to send to the instance for a key event; may be
     /// empty.
     String encode(KeyEvent key) {
+        if (workstation == Workstation.MAC && key.getEventType().equals(KeyEvent.KEY_PRESSED)) {
+            var editing = lineEditing(key);
+            if (!editing.isEmpty()) {
+                return editing;
+            }
+        }
         if (key.isMetaDown() || key.getEventType().equals(KeyEvent.KEY_RELEASED)) {
             return "";
         }
         return key.getEventType().equals(KeyEvent.KEY_TYPED) ? typed(key) : pressed(key);
     }
 
-    /// Returns whether a key is pressed with Ctrl or Alt as a modifier. Excludes AltGr, which types
-    /// a character and which Windows reports as Ctrl+Alt.
-    private static boolean isChord(KeyEvent key) {
-        boolean alt = key.isAltDown() && !ALT_TYPES;
-        return key.isControlDown() ? !(alt && ALT_GRAPH_IS_CONTROL_ALT) : alt;
+    /// Translates a Mac's keys for words and lines into readline's; empty for any other key.
+    private static String lineEditing(KeyEvent key) {
+        if (key.isControlDown() || key.isShiftDown() || key.isMetaDown() == key.isAltDown()) {
+            return "";
+        }
+        return switch (key.getCode()) {
+            case LEFT -> key.isMetaDown() ? control('A') : ESC + "b";
+            case RIGHT -> key.isMetaDown() ? control('E') : ESC + "f";
+            case BACK_SPACE -> key.isMetaDown() ? control('U') : "";
+            default -> "";
+        };
     }
 
-    private static String typed(KeyEvent key) {
+    /// Returns whether a key is pressed with Ctrl or Alt as a modifier. Excludes AltGr, which types
+    /// a character and which Windows reports as Ctrl+Alt, and a Mac's Option key, which also types.
+    private boolean isChord(KeyEvent key) {
+        boolean alt = key.isAltDown() && workstation != Workstation.MAC;
+        return key.isControlDown() ? !(alt && workstation == Workstation.WINDOWS) : alt;
+    }
+
+    private String typed(KeyEvent key) {
         var text = key.getCharacter();
         return isChord(key) || text.chars().anyMatch(Character::isISOControl) ? "" : text;
     }

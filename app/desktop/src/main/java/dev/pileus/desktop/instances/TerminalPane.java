@@ -18,13 +18,12 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodRequests;
 import javafx.scene.input.InputMethodTextRun;
-import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
@@ -51,7 +50,7 @@ final class TerminalPane {
     TerminalPane(TerminalSession session, Look look, Lifetime shown, Runnable ended) {
         this.session = session;
         this.ended = ended;
-        var colours = new Colours(look.theme());
+        var colours = new Colours(look);
         widget =
                 new JediTermFxWidget(colours) {
                     @Override
@@ -72,15 +71,26 @@ final class TerminalPane {
         canvas.setUserData(widget.getTerminalPanel());
         canvas.setInputMethodRequests(new Composing());
         canvas.setOnInputMethodTextChanged(this::compose);
-        var keys = new TerminalKeys(code -> widget.getTerminal().getCodeForKey(code, 0));
+        var keys =
+                new TerminalKeys(
+                        look.workstation(), code -> widget.getTerminal().getCodeForKey(code, 0));
         node.addEventFilter(
                 KeyEvent.ANY,
                 key -> {
-                    if (canvas.equals(key.getTarget()) && !TerminalKeys.isCommand(key)) {
+                    if (canvas.equals(key.getTarget()) && !keys.isCommand(key)) {
                         key.consume();
                         send(keys.encode(key));
                     }
                 });
+        // Lets the system's shortcuts bubble up before they reach the widget, which would consume
+        // them.
+        var dispatcher = node.getEventDispatcher();
+        node.setEventDispatcher((event, tail) ->
+                event instanceof KeyEvent key
+                                && canvas.equals(key.getTarget())
+                                && keys.isForSystem(key)
+                        ? event
+                        : dispatcher.dispatchEvent(event, tail));
         node.heightProperty().subscribe(height -> start(height.doubleValue()));
     }
 
@@ -248,14 +258,14 @@ final class TerminalPane {
 
     /// The terminal's settings, with default colours that follow the light or dark theme.
     private static final class Colours extends DefaultSettingsProvider {
-        private final ObservableValue<Theme> theme;
+        private final Look look;
 
-        Colours(ObservableValue<Theme> theme) {
-            this.theme = theme;
+        Colours(Look look) {
+            this.look = look;
         }
 
         private boolean isDark() {
-            return theme.getValue() == Theme.DARK;
+            return look.theme().get() == Theme.DARK;
         }
 
         @Override
@@ -282,12 +292,12 @@ final class TerminalPane {
             return (float) FONT_SIZE;
         }
 
-        /// Binds Find to Shortcut+Shift+F, leaving Ctrl+F to the program in the terminal.
+        /// Binds Find like Copy and Paste, leaving Ctrl+F to the program in the terminal.
         @Override
         public TerminalActionPresentation getFindActionPresentation() {
             return new TerminalActionPresentation(
                     super.getFindActionPresentation().getName(),
-                    KeyCombination.valueOf("Shortcut+Shift+F"));
+                    TerminalKeys.shortcut(look.workstation(), KeyCode.F));
         }
 
         @Override

@@ -36,7 +36,7 @@ final class ClusterMenu {
         return isListed(action) && !action.id().startsWith("cluster.");
     }
 
-    private static boolean isListed(Action action) {
+    static boolean isListed(Action action) {
         return ABOUT_CLUSTERS.contains(action.id().split("\\.", 2)[0]);
     }
 

@@ -41,7 +41,11 @@ final class HelpDialog {
     static Content guide(Shell shell, Function<String, Optional<String>> files, String page) {
         return (messages, _) -> {
             var scroll = new ScrollPane();
-            var view = new GuideView(messages, files, () -> scroll.setVvalue(0));
+            var view =
+                    new GuideView(
+                            messages,
+                            files.andThen(text -> text.map(shell.look().workstation()::renameKeys)),
+                            () -> scroll.setVvalue(0));
             view.show(page);
             scroll.setContent(view);
             var contents =
@@ -59,17 +63,18 @@ final class HelpDialog {
     }
 
     private static Node keyTable(Shell shell, Messages messages) {
+        var workstation = shell.look().workstation();
         var effects = new LinkedHashMap<String, Set<String>>();
         for (var id : WINDOW_KEYS) {
             effects.put(
-                    messages.text("shell.keys." + id),
+                    workstation.renameKeys(messages.text("shell.keys." + id)),
                     new LinkedHashSet<>(Set.of(messages.text("shell.keys." + id + ".does"))));
         }
         for (var action : shell.actions().all()) {
             action.keys()
                     .ifPresent(keys ->
                             effects.computeIfAbsent(
-                                            keys.getDisplayText(), _ -> new LinkedHashSet<>())
+                                            workstation.name(keys), _ -> new LinkedHashSet<>())
                                     .add(messages.text(action.title()).replace("…", "")));
         }
         var grid = new GridPane(24, 8);

@@ -7,6 +7,7 @@ import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
@@ -26,17 +27,28 @@ final class SettingsMenu {
     }
 
     List<MenuItem> items() {
-        var items = new ArrayList<MenuItem>();
-        items.add(pane("shell.settings.inspector", "Shortcut+I", shell.inspectorOpen()));
-        items.add(pane("shell.settings.activity", "Shortcut+J", shell.activityOpen()));
+        var items = new ArrayList<>(appearance(ActionMenu::showKeys));
         items.add(new SeparatorMenuItem());
-        items.add(looks());
-        items.add(languages());
-        items.add(new SeparatorMenuItem());
-        items.add(help("settings-guide", "shell.help.guide", HelpDialog.guide(shell)));
-        items.add(help("settings-keys", "shell.help.keys", HelpDialog.keys(shell)));
-        items.add(version());
+        items.addAll(helpItems());
         return items;
+    }
+
+    /// Returns the items for the panes, the theme and the language.
+    ///
+    /// @param shortcuts gives an item its shortcut
+    List<MenuItem> appearance(BiConsumer<MenuItem, KeyCombination> shortcuts) {
+        var inspector = pane("shell.settings.inspector", shell.inspectorOpen());
+        var activity = pane("shell.settings.activity", shell.activityOpen());
+        shortcuts.accept(inspector, shell.look().workstation().shortcut("I"));
+        shortcuts.accept(activity, shell.look().workstation().shortcut("J"));
+        return List.of(inspector, activity, new SeparatorMenuItem(), looks(), languages());
+    }
+
+    List<MenuItem> helpItems() {
+        return List.of(
+                help("settings-guide", "shell.help.guide", HelpDialog.guide(shell)),
+                help("settings-keys", "shell.help.keys", HelpDialog.keys(shell)),
+                version());
     }
 
     private MenuItem help(String id, String key, Content dialog) {
@@ -56,10 +68,10 @@ final class SettingsMenu {
         return item;
     }
 
-    private MenuItem pane(String key, String keys, BooleanProperty open) {
+    private MenuItem pane(String key, BooleanProperty open) {
 
         var item = new CheckMenuItem(messages.text(key));
-        ActionMenu.showKeys(item, KeyCombination.valueOf(keys));
+
         item.setSelected(open.get());
         item.setOnAction(_ -> open.set(item.isSelected()));
         return item;

@@ -2,13 +2,16 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.geometry.Dimension2D;
+import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
@@ -16,8 +19,8 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /// The main window: renders a [Shell], rebuilds it when the language changes, and saves its
@@ -31,6 +34,8 @@ public final class ShellWindow {
     private final Shell shell;
     private final Settings settings;
     private final Stage stage;
+    private final WindowKeys keys;
+    private final Optional<Node> menuBar;
     private final Scene scene = new Scene(new Region(), 1440, 900);
     private final Lifetime lifetime = new Lifetime();
     private Lifetime drawn = new Lifetime();
@@ -41,6 +46,11 @@ public final class ShellWindow {
         this.shell = shell;
         this.settings = settings;
         this.stage = stage;
+        this.keys = new WindowKeys(shell, scene);
+        this.menuBar =
+                shell.look().workstation() == Workstation.MAC
+                        ? Optional.of(new MacMenuBar(shell, keys, lifetime).node())
+                        : Optional.empty();
         stage.setMinWidth(LEAST_WIDTH);
         stage.setMinHeight(LEAST_HEIGHT);
         this.sizes = settings.read("panes", PaneSizes.class, PaneSizes.USUAL);
@@ -80,15 +90,22 @@ public final class ShellWindow {
     }
 
     private void show() {
-        build();
-        new WindowKeys(shell, scene).install();
-        stage.getIcons().setAll(WindowIcons.all());
+        // A system menu bar needs its stage before it is styled.
         stage.setScene(scene);
+        build();
+        keys.install();
+        MacWindowKeys.install(stage, shell);
+        shell.unfinished()
+                .revealWith(() -> {
+                    stage.setIconified(false);
+                    stage.toFront();
+                });
+        stage.getIcons().setAll(WindowIcons.all());
 
+        // JavaFX also sends this request for Quit in the application menu and the Dock of macOS.
         stage.setOnCloseRequest(request -> {
             request.consume();
-            shell.unfinished()
-                    .beforeQuitting(() -> List.copyOf(Window.getWindows()).forEach(Window::hide));
+            shell.unfinished().quit();
         });
         stage.setOnHidden(_ -> close());
         stage.show();
@@ -110,7 +127,7 @@ public final class ShellWindow {
         Parent navigation =
                 Screens.SHELL_NAVIGATION.open(
                         messages, new NavigationController(shell.views(), messages, drawn));
-        fresh.furnish(topBar, navigation);
+        fresh.furnish(menuBar.<Node>map(bar -> new VBox(bar, topBar)).orElse(topBar), navigation);
         frame = fresh;
         scene.setRoot(
                 new StackPane(
@@ -146,6 +163,16 @@ public final class ShellWindow {
     /// low. By itself, a scroll pane measures each wrapped paragraph as one line.
     public static final class DialogScroll {
         private DialogScroll() {}
+
+        /// Returns a fitted scroll pane for the body of a dialog.
+        public static ScrollPane around(Region body) {
+            var scroll = new ScrollPane(body);
+            scroll.setFitToWidth(true);
+            scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+            scroll.getStyleClass().add("dialog-scroll");
+            fit(scroll);
+            return scroll;
+        }
 
         /// Keeps the preferred viewport height equal to the height of the content.
         public static void fit(ScrollPane scroll) {

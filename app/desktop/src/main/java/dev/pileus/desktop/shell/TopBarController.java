@@ -108,6 +108,7 @@ final class TopBarController {
         lifetime.follow(shell.waits(), this::showWait);
         lifetime.follow(search.widthProperty(), this::promptSearch);
         new SearchField(search, shell.search(), messages, layer, lifetime);
+        searchKeys.setText(shell.look().workstation().renameKeys(searchKeys.getText()));
         searchKeys.visibleProperty().bind(search.textProperty().isEmpty());
         var menu = new ClusterMenu(shell, messages);
         picker.setOnAction(_ -> menu.fresh().show(picker, Side.BOTTOM, 0, 4));

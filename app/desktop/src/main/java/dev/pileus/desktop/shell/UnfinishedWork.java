@@ -14,6 +14,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.layout.VBox;
+import javafx.stage.Window;
 
 /// Asks for confirmation before terminals, transfers, unsaved texts or running plans are aborted.
 /// FX thread only.
@@ -23,6 +24,7 @@ public final class UnfinishedWork {
 
     private final ObjectProperty<Optional<Content>> dialog;
     private final List<Item> items = new ArrayList<>();
+    private Runnable reveal = () -> {};
 
     private record Item(Phrase loss, boolean outlivesConnection, BooleanSupplier active) {}
 
@@ -85,8 +87,17 @@ public final class UnfinishedWork {
         confirm("settings.discard", List.of(new Item(loss, false, () -> true)), discard);
     }
 
-    void beforeQuitting(Runnable quit) {
-        confirm("shell.unfinished.quit", items, quit);
+    /// Closes all windows; asks first if any registered work is active.
+    void quit() {
+        confirm(
+                "shell.unfinished.quit",
+                items,
+                () -> List.copyOf(Window.getWindows()).forEach(Window::hide));
+    }
+
+    /// Sets the action that brings the window with the question to the front.
+    void revealWith(Runnable reveal) {
+        this.reveal = reveal;
     }
 
     private void confirm(String buttonKey, List<Item> ending, Runnable proceed) {
@@ -98,6 +109,7 @@ public final class UnfinishedWork {
         if (losses.isEmpty()) {
             proceed.run();
         } else {
+            reveal.run();
             var open = dialog.get();
             var covered = open.orElse(null) instanceof Question asked ? asked.covered() : open;
             dialog.set(Optional.of(new Question(dialog, covered, losses, buttonKey, proceed)));

@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -16,7 +17,7 @@ import javafx.scene.input.KeyEvent;
 
 /// Handles window-wide shortcuts: Ctrl+K searches, Ctrl+1 to 9 show views, Ctrl+I and Ctrl+J toggle
 /// the inspector and the activity pane, Ctrl+Z undoes the last undoable change, and actions bring
-/// their own. All are disabled while a dialog is open.
+/// their own. All are disabled while a dialog is open. On a Mac, Cmd replaces Ctrl.
 final class WindowKeys {
     private static final List<KeyCode> DIGITS =
             List.of(
@@ -32,10 +33,12 @@ final class WindowKeys {
 
     private final Shell shell;
     private final Scene scene;
+    private final Workstation workstation;
 
     WindowKeys(Shell shell, Scene scene) {
         this.shell = shell;
         this.scene = scene;
+        this.workstation = shell.look().workstation();
     }
 
     void install() {
@@ -49,20 +52,27 @@ final class WindowKeys {
     }
 
     private boolean navigates(KeyEvent key) {
-        if (!key.isShortcutDown()) {
+        if (!workstation.isShortcutDown(key)) {
             return false;
         }
-        if (key.getCode() == KeyCode.K && scene.lookup("#search") instanceof TextField search) {
-            search.requestFocus();
-            search.selectAll();
-            return true;
-        }
+
         return switch (key.getCode()) {
+            case K -> searches();
             case I -> toggle(shell.inspectorOpen());
             case J -> toggle(shell.activityOpen());
             case Z -> undoes();
             default -> showsView(DIGITS.indexOf(key.getCode()));
         };
+    }
+
+    /// Moves the focus into the search field.
+    boolean searches() {
+        if (scene.lookup("#search") instanceof TextField search) {
+            search.requestFocus();
+            search.selectAll();
+            return true;
+        }
+        return false;
     }
 
     private static boolean toggle(BooleanProperty open) {
@@ -72,7 +82,7 @@ final class WindowKeys {
 
     /// Runs the Undo choice of the newest notice that has one. Text fields handle Ctrl+Z
     /// themselves.
-    private boolean undoes() {
+    boolean undoes() {
         for (var notice : shell.notices().reversed()) {
             for (var choice : notice.choices()) {
                 if (choice.role() == Role.UNDO) {
@@ -85,7 +95,7 @@ final class WindowKeys {
         return false;
     }
 
-    private boolean showsView(int index) {
+    boolean showsView(int index) {
         var views = shell.views().all();
         if (index < 0 || index >= views.size()) {
             return false;
@@ -99,7 +109,7 @@ final class WindowKeys {
     /// Runs the action bound to a key. In a text field, only keys with the shortcut modifier count.
     private boolean acts(KeyEvent key) {
         boolean typing = scene.getFocusOwner() instanceof TextInputControl;
-        if (typing && !key.isShortcutDown()) {
+        if (typing && !workstation.isShortcutDown(key)) {
             return false;
         }
         return targets().anyMatch(target -> acts(key, target));
@@ -119,7 +129,7 @@ final class WindowKeys {
         return action.isPresent();
     }
 
-    private static boolean isFor(Action action, KeyEvent key) {
-        return action.keys().filter(keys -> keys.match(key)).isPresent();
+    private boolean isFor(Action action, KeyEvent key) {
+        return action.keys().filter(keys -> workstation.matches(keys, key)).isPresent();
     }
 }
