@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.event.EventHandler;
+import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
@@ -139,6 +142,18 @@ public abstract class TestWindow implements AutoCloseable {
             var node = node(selector);
             Bounds bounds = node.localToScreen(node.getLayoutBounds());
             return new Point2D(bounds.getCenterX(), bounds.getCenterY());
+        });
+    }
+
+    /// Whether the open dialog, and each of its rows, lies within the window.
+    public final boolean dialogFits() {
+        Desktop.settle();
+        return FxThread.ask(() -> {
+            var card = (Parent) scene().lookup(".dialog-card");
+            var window = new BoundingBox(0, 0, scene().getWidth(), scene().getHeight());
+            return Stream.concat(Stream.of(card), card.getChildrenUnmodifiable().stream())
+                    .filter(Node::isVisible)
+                    .allMatch(node -> window.contains(node.localToScene(node.getLayoutBounds())));
         });
     }
 

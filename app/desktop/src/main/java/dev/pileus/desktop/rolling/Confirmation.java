@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// A dialog that asks for confirmation of a decision that cannot be undone.
@@ -38,13 +40,14 @@ record Confirmation(
         dialog.set(content);
     }
 
-    private Node draw(Messages messages, Runnable close, Runnable confirmed) {
+    Node draw(Messages messages, Runnable close, Runnable confirmed) {
+        var body = new VBox(16, Widgets.paragraph(messages.text(explanation), "explanation"));
+        remarks.forEach(remark -> body.getChildren().add(RemarkBox.of(remark, messages)));
         var card =
                 new VBox(
                         16,
                         Widgets.paragraph(messages.text(title), "dialog-title"),
-                        Widgets.paragraph(messages.text(explanation), "explanation"));
-        remarks.forEach(remark -> card.getChildren().add(RemarkBox.of(remark, messages)));
+                        ShellWindow.DialogScroll.around(body));
         var cancel = Widgets.button("rolling-cancel", messages.text("wizard.cancel"), close);
         cancel.setCancelButton(true);
         var confirm =
@@ -61,6 +64,7 @@ record Confirmation(
             box.setId("rolling-statement");
             box.setMnemonicParsing(false);
             box.setWrapText(true);
+            box.setMinHeight(Region.USE_PREF_SIZE);
             confirm.disableProperty().bind(box.selectedProperty().not());
             card.getChildren().add(box);
         });
