@@ -1,24 +1,44 @@
 @echo off
-rem Starts the Pileus console on Windows, with the Java of JAVA_HOME or else of PATH.
+rem Starts the Pileus console on Windows, with the installer's Java, or else that of JAVA_HOME or PATH.
 setlocal DisableDelayedExpansion
-set "PILEUS_JAVA=java.exe"
-if defined JAVA_HOME set "PILEUS_JAVA=%JAVA_HOME%\bin\java.exe"
-
-set "PILEUS_PROBLEM=is missing or does not start"
-"%PILEUS_JAVA%" -version >nul 2>&1 || goto refuse
-set "PILEUS_PROBLEM=is older"
-"%PILEUS_JAVA%" -version 2>&1 | findstr /r /c:"version .2[5-9]" /c:"version .[3-9][0-9]" >nul || goto refuse
+set "PILEUS_HOME=%~dp0"
+if not exist "%PILEUS_HOME%lib\console.options" goto incomplete
 
 set "PILEUS_OPTIONS=console"
 set "PILEUS_MAIN=dev.pileus.desktop.ConsoleMain"
 for %%C in (check plan apply maintain history completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
 if "%PILEUS_OPTIONS%"=="command" set "PILEUS_MAIN=dev.pileus.command.CommandMain"
-"%PILEUS_JAVA%" "@%~dp0lib\%PILEUS_OPTIONS%.options" -cp "%~dp0lib\*" %PILEUS_MAIN% %*
+
+set "PILEUS_JAVA=%PILEUS_HOME%runtime\bin\java"
+if exist "%PILEUS_JAVA%.exe" goto run
+set "PILEUS_JAVA=java"
+if defined JAVA_HOME set "PILEUS_JAVA=%JAVA_HOME%\bin\java"
+rem An older Java cannot load the class.
+"%PILEUS_JAVA%.exe" --dry-run -cp "%PILEUS_HOME%lib\*" dev.pileus.command.CommandMain >nul 2>&1
+if not "%ERRORLEVEL%"=="0" goto refuse
+
+:run
+if "%~1"=="" goto detach
+"%PILEUS_JAVA%.exe" "@%PILEUS_HOME%lib\%PILEUS_OPTIONS%.options" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN% %*
 exit /b %ERRORLEVEL%
 
+:detach
+rem After a double click no terminal stays open: closing it would end the console without a question.
+start "" "%PILEUS_JAVA%w.exe" "@%PILEUS_HOME%lib\console.options" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN%
+exit /b 0
+
+:incomplete
+>&2 echo pileus: the folder "%PILEUS_HOME%lib" is missing. Extract the whole archive first.
+goto fail
+
 :refuse
->&2 echo pileus: needs Java 25 or newer, but "%PILEUS_JAVA%" %PILEUS_PROBLEM%.
+set "PILEUS_PROBLEM=is older"
+"%PILEUS_JAVA%.exe" -version >nul 2>&1
+if not "%ERRORLEVEL%"=="0" set "PILEUS_PROBLEM=is missing or does not start"
+>&2 echo pileus: needs Java 25 or newer, but "%PILEUS_JAVA%.exe" %PILEUS_PROBLEM%.
 >&2 echo Install it, for example from https://adoptium.net, or set JAVA_HOME to its folder.
+
+:fail
 rem After a double click the window would close with the message.
 if "%~1"=="" pause
 rem To monitoring, 1 means warnings.
