@@ -145,6 +145,17 @@ public abstract class TestWindow implements AutoCloseable {
         });
     }
 
+    /// Resizes the content, also below the window's minimum, which on a desktop includes the frame.
+    public final void resize(double width, double height) {
+        Desktop.act(() -> {
+            stage.setMinWidth(0);
+            stage.setMinHeight(0);
+            stage.setWidth(width);
+            stage.setHeight(height);
+        });
+        await().until(() -> FxThread.ask(() -> scene().getHeight() == height));
+    }
+
     /// Whether the open dialog, and each of its rows, lies within the window.
     public final boolean dialogFits() {
         Desktop.settle();

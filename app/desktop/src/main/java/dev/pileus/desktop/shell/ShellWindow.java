@@ -31,6 +31,9 @@ public final class ShellWindow {
 
     private static final double LEAST_HEIGHT = 560;
 
+    /// Up to this height the first window folds its activity pane, to leave room for the map.
+    private static final double LOW_HEIGHT = 720;
+
     private final Shell shell;
     private final Settings settings;
     private final Stage stage;
@@ -61,7 +64,11 @@ public final class ShellWindow {
 
     /// Opens the window at its saved position and size, fitted to the screen.
     public void open() {
-        settings.read("window", WindowPlace.class, WindowPlace.USUAL).apply(stage);
+        var place = settings.read("window", WindowPlace.class, WindowPlace.USUAL);
+        place.apply(stage);
+        if (place.equals(WindowPlace.USUAL) && stage.getHeight() <= LOW_HEIGHT) {
+            shell.activityOpen().set(false);
+        }
         show();
     }
 

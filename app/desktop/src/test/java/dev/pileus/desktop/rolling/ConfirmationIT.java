@@ -23,7 +23,8 @@ class ConfirmationIT {
                         List.of(),
                         Optional.of(Phrase.verbatim("I accept the risk")),
                         Phrase.verbatim("Go on"));
-        try (var console = SampleConsole.open(settings, "--size=784x520")) {
+        try (var console = SampleConsole.open(settings)) {
+            console.resize(784, 520);
             Desktop.act(() ->
                     console.shell()
                             .dialog()
