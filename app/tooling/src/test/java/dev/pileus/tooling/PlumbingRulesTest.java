@@ -61,7 +61,10 @@ class PlumbingRulesTest {
     static final ArchRule oneRunnerOfPrograms =
             noClasses()
                     .that(ABOVE_BASE)
-                    .and(not(named("HostPipe|LockedMount|EditCommand|MemberProcess")))
+                    .and(
+                            not(
+                                    named(
+                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")

@@ -1,18 +1,27 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.route.RemoteSocket;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The address of a server. Its string form is accepted by [#parse].
 public sealed interface Endpoint {
     int DEFAULT_PORT = HostAddress.DEFAULT_PORT;
 
-    /// A local unix socket. Any process that may open it is fully trusted.
+    /// A unix socket. Any process that may open it is fully trusted.
+    ///
+    /// @param socket its path on this computer; for an `ssh://` address, a path that cannot exist
     record Unix(Path socket) implements Endpoint {
+        /// Returns the socket on another host that this endpoint stands for, if any. Not API.
+        public Optional<RemoteSocket> remote() {
+            return RemoteSocket.behind(socket);
+        }
+
         @Override
         public String toString() {
-            return "unix:" + socket;
+            return remote().map(RemoteSocket::toString).orElse("unix:" + socket);
         }
     }
 
@@ -66,7 +75,7 @@ public sealed interface Endpoint {
 
     /// Reads `unix:PATH`, `unix://PATH`, `https://HOST[:PORT][/PATH]` and, as tokens and
     /// `addresses` write it, `HOST[:PORT]`. The port is 8443 unless given; IPv6 addresses stand in
-    /// brackets.
+    /// brackets. Also reads `ssh://[USER@]HOST[:PORT][/SOCKET]`, which needs a [ClientRoute].
     ///
     /// @throws IllegalArgumentException for anything else, with a user-facing message in English
     static Endpoint parse(String text) {
@@ -79,6 +88,9 @@ public sealed interface Endpoint {
         var trimmed = text.strip();
         if (trimmed.startsWith("unix:")) {
             return unix(trimmed.substring("unix:".length()));
+        }
+        if (trimmed.startsWith(RemoteSocket.SCHEME)) {
+            return new Unix(RemoteSocket.parse(trimmed).placeholder());
         }
         var scheme = trimmed.indexOf("://");
         if (scheme >= 0 && !trimmed.substring(0, scheme).equalsIgnoreCase("https")) {

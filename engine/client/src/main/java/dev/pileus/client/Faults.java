@@ -2,6 +2,9 @@ package dev.pileus.client;
 
 import dev.pileus.client.Failure.Unreachable;
 import dev.pileus.client.Failure.Unreachable.Reason;
+import dev.pileus.client.internal.route.SshException;
+import dev.pileus.client.internal.route.SshHost;
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.trust.UntrustedCertificateException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -47,6 +50,19 @@ final class Faults {
             return new Failure.NotAServer(text(fault));
         }
         return new Failure.ConnectionLost(text(fault));
+    }
+
+    /// Explains why no connection was made over ssh. Only a refusal that the ssh host has reported
+    /// counts as one.
+    static Failure overSsh(IOException fault, SshHost host) {
+        var problem =
+                cause(fault, SshException.class)
+                        .map(SshException::problem)
+                        .orElseGet(() ->
+                                new SshProblem(SshProblem.Kind.TUNNEL_BROKEN, host, text(fault)));
+        return new Unreachable(
+                problem.kind() == SshProblem.Kind.TARGET_REFUSES ? Reason.REFUSED : Reason.NETWORK,
+                problem.toString());
     }
 
     private static Failure unreachable(IOException fault, Endpoint endpoint) {

@@ -21,11 +21,17 @@ public final class FirstContact {
     /// no request; see [#presentedBy(Endpoint, Timeouts)] for the errors.
     public static X509Certificate presentedBy(
             Endpoint endpoint, Timeouts timeouts, ProxySettings proxy) {
+        return presentedOver(ClientRoute.following(proxy), endpoint, timeouts);
+    }
+
+    /// Returns the certificate that an endpoint presents at the end of a route. Sends no request.
+    public static X509Certificate presentedOver(
+            ClientRoute route, Endpoint endpoint, Timeouts timeouts) {
         if (!(endpoint instanceof Endpoint.Https)) {
             throw new IllegalArgumentException("A unix socket has no certificate: " + endpoint);
         }
         var settings = ClientSettings.https(List.of(endpoint), ServerTrust.nobody(), null);
-        try (var client = ServerClient.open(settings.with(timeouts).through(proxy))) {
+        try (var client = ServerClient.open(settings.with(timeouts), route)) {
             client.server().get();
             throw new IllegalStateException("A server was trusted that nobody trusts");
         } catch (ClientException e) {

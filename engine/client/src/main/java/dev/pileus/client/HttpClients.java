@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.base.internal.PackagedText;
+import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -31,8 +33,8 @@ import okhttp3.TlsVersion;
 import org.jspecify.annotations.Nullable;
 import org.newsclub.net.unix.AFUNIXSocketFactory;
 
-/// The OkHttp clients under one [ServerClient]: one for direct connections, one for the proxy and
-/// one for each unix socket, over one pool of connections and threads. Thread-safe.
+/// The OkHttp clients under one [ServerClient]: one for direct connections, and one for each routed
+/// endpoint or unix socket, over one pool of connections and threads. Thread-safe.
 final class HttpClients implements AutoCloseable {
     /// `pileus/VERSION`. Servers treat certain other values as requests from one of their members.
     private static final String USER_AGENT =
@@ -59,17 +61,19 @@ final class HttpClients implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("pileus-client-", 0).factory());
     private final ConnectionPool unpooled = new ConnectionPool(0, 1, TimeUnit.SECONDS);
     private final ServerTrust trust;
-    private final ProxySettings proxy;
+    private final ClientRoute route;
+    private final AtomicBoolean released = new AtomicBoolean();
     private final OkHttpClient network;
-    private final Map<String, OkHttpClient> proxied = new ConcurrentHashMap<>();
+    private final Map<Endpoint, OkHttpClient> routed = new ConcurrentHashMap<>();
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final Map<Endpoint.Unix, OkHttpClient> sockets = new ConcurrentHashMap<>();
     private volatile boolean readOnly;
     private final Map<String, X509Certificate> misnamed = new ConcurrentHashMap<>();
 
-    HttpClients(ServerTrust trust, @Nullable ClientIdentity identity, ProxySettings proxy) {
+    HttpClients(ServerTrust trust, @Nullable ClientIdentity identity, ClientRoute route) {
         this.trust = trust;
-        this.proxy = proxy;
+        this.route = route;
+        route.tunnel().ifPresent(SshTunnel::retain);
         var dispatcher = new Dispatcher(threads);
         dispatcher.setMaxRequests(NO_LIMIT);
         dispatcher.setMaxRequestsPerHost(NO_LIMIT);
@@ -93,10 +97,15 @@ final class HttpClients implements AutoCloseable {
         this.network = secured(builder, trust, identity).build();
     }
 
+    ClientRoute route() {
+        return route;
+    }
+
     OkHttpClient client(Endpoint endpoint) {
+        if (route.carries(endpoint)) {
+            return routed.computeIfAbsent(endpoint, _ -> route.configure(network, endpoint));
+        }
         return switch (endpoint) {
-            case Endpoint.Https https when proxy.appliesTo(https.address()) ->
-                    proxied.computeIfAbsent(proxy.url(), url -> ProxyServer.route(network, url));
             case Endpoint.Https _ -> network;
             case Endpoint.Unix unix -> sockets.computeIfAbsent(unix, this::socketClient);
         };
@@ -133,6 +142,9 @@ final class HttpClients implements AutoCloseable {
         network.dispatcher().cancelAll();
         network.connectionPool().evictAll();
         unpooled.evictAll();
+        if (!released.getAndSet(true)) {
+            route.tunnel().ifPresent(SshTunnel::release);
+        }
     }
 
     private OkHttpClient socketClient(Endpoint.Unix endpoint) {
@@ -196,6 +208,10 @@ final class HttpClients implements AutoCloseable {
     /// Maps a network exception to a failure. A certificate that an authority has issued for
     /// another name counts as untrusted.
     Failure explain(IOException fault, Endpoint endpoint, CallProgress progress) {
+        var tunnel = route.tunnel();
+        if (tunnel.isPresent() && route.carries(endpoint) && !progress.isConnected()) {
+            return Faults.overSsh(fault, tunnel.get().host());
+        }
         var presented =
                 fault instanceof SSLPeerUnverifiedException
                                 && endpoint instanceof Endpoint.Https https

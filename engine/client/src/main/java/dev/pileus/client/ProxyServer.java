@@ -3,18 +3,15 @@ package dev.pileus.client;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
 import java.net.Authenticator;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import okhttp3.Credentials;
@@ -28,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param user empty if the proxy needs no credentials
 record ProxyServer(Scheme scheme, HostAddress address, String user, String password) {
     private static final String AUTHORIZATION = "Proxy-Authorization";
+    private static final int LONGEST_HEAD = 8192;
     private static final Pattern URL =
             Pattern.compile("(?:(\\w+)://)?(?:([^:]*)(?::(.*))?@)?([^@/]+)/?");
 
@@ -65,7 +63,65 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
         return address.toString();
     }
 
-    private static ProxyServer parse(String url) {
+    /// Opens a TCP connection through the proxy, which resolves the host.
+    Socket connect(String host, int port, int millis) throws IOException {
+        var socket =
+                switch (scheme) {
+                    case SOCKS5 -> new Socket(socks());
+                    case HTTP -> new Socket(Proxy.NO_PROXY);
+                    case HTTPS -> new TlsSockets().createSocket();
+                };
+        try {
+            if (scheme == Scheme.SOCKS5) {
+                socket.connect(InetSocketAddress.createUnresolved(host, port), millis);
+            } else {
+                socket.connect(new InetSocketAddress(address.host(), address.port()), millis);
+                socket.setSoTimeout(millis);
+                requestTunnel(socket, new HostAddress(host, port));
+                socket.setSoTimeout(0);
+            }
+            return socket;
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    private void requestTunnel(Socket socket, HostAddress target) throws IOException {
+        var login =
+                user.isEmpty()
+                        ? ""
+                        : AUTHORIZATION
+                                + ": "
+                                + Credentials.basic(user, password, StandardCharsets.UTF_8)
+                                + "\r\n";
+        var request =
+                "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + login + "\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = socket.getInputStream().read();
+            if (next < 0 || head.length() > LONGEST_HEAD) {
+                throw new IOException("No HTTP response from the proxy " + this);
+            }
+            head.append((char) next);
+        }
+        var status = head.substring(0, head.indexOf("\r\n"));
+        if (!status.matches("HTTP/\\S+ 200.*")) {
+            throw new IOException("The proxy " + this + " answers " + status);
+        }
+    }
+
+    private Proxy socks() {
+        if (!user.isEmpty()) {
+            // Installs the credentials JVM-wide, since the JDK's SOCKS client asks only the default
+            // authenticator.
+            Authenticator.setDefault(new SocksCredentials(this));
+        }
+        return new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(address.host(), address.port()));
+    }
+
+    static ProxyServer parse(String url) {
         var parts = URL.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("Not a URL");
@@ -90,15 +146,7 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
     private OkHttpClient.Builder configure(OkHttpClient.Builder builder) {
         var place = InetSocketAddress.createUnresolved(address.host(), address.port());
         if (scheme == Scheme.SOCKS5) {
-            if (!user.isEmpty()) {
-                // Installs the credentials JVM-wide, since the JDK's SOCKS client asks only the
-                // default authenticator.
-                Authenticator.setDefault(new SocksCredentials(this));
-            }
-            return builder.proxy(
-                    new Proxy(
-                            Proxy.Type.SOCKS,
-                            new InetSocketAddress(address.host(), address.port())));
+            return builder.proxy(socks());
         }
         if (scheme == Scheme.HTTPS) {
             builder.socketFactory(new TlsSockets());
@@ -135,7 +183,7 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
 
     /// Creates unconnected sockets that speak TLS to the proxy, which OkHttp cannot do by itself.
     /// The proxy's certificate must match its name and be signed by a CA that this machine trusts.
-    private static final class TlsSockets extends SocketFactory {
+    private static final class TlsSockets extends UnconnectedSockets {
         private final SSLSocketFactory sockets = ServerTrust.AuthorityTrustManager.namedHosts();
 
         @Override
@@ -145,32 +193,6 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
             return socket;
-        }
-
-        @Override
-        public Socket createSocket(String host, int port) throws IOException {
-            throw unconnectedOnly();
-        }
-
-        @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort)
-                throws IOException {
-            throw unconnectedOnly();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port) throws IOException {
-            throw unconnectedOnly();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
-                throws IOException {
-            throw unconnectedOnly();
-        }
-
-        private static SocketException unconnectedOnly() {
-            return new SocketException("This factory creates unconnected sockets only");
         }
     }
 }

@@ -29,10 +29,12 @@ public record ProxySettings(String url, String exceptions) {
 
     /// Returns whether an address is reached through the proxy. Loopback addresses never are.
     public boolean appliesTo(HostAddress address) {
-        return !url.isEmpty()
-                && !address.host().equals("localhost")
-                && address.ip().filter(InetAddress::isLoopbackAddress).isEmpty()
-                && !isException(address);
+        return !url.isEmpty() && !isLoopback(address) && !isException(address);
+    }
+
+    static boolean isLoopback(HostAddress address) {
+        return address.host().equals("localhost")
+                || address.ip().filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
     /// Returns whether the `NO_PROXY` exceptions cover an address, so that it is reached directly.

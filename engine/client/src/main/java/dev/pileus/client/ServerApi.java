@@ -41,6 +41,11 @@ public sealed class ServerApi permits ServerClient {
         return calls.transport().addresses().learned();
     }
 
+    /// Returns the route, which every other connection to this cluster must take too.
+    public final ClientRoute route() {
+        return calls.transport().wire().route();
+    }
+
     public final ServerCalls server() {
         return new ServerCalls(calls);
     }

@@ -18,8 +18,13 @@ public final class ServerClient extends ServerApi implements AutoCloseable {
     }
 
     public static ServerClient open(ClientSettings settings) {
+        return open(settings, ClientRoute.following(settings.proxy()));
+    }
+
+    /// Opens a client that takes a route instead of the proxy in the settings.
+    public static ServerClient open(ClientSettings settings, ClientRoute route) {
         return new ServerClient(
-                new HttpClients(settings.trust(), settings.identity(), settings.proxy()), settings);
+                new HttpClients(settings.trust(), settings.identity(), route), settings);
     }
 
     /// Returns the fingerprint of the certificate that this client presents; empty if it has none

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.repair;
 
+import dev.pileus.client.ClientRoute;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.repair.MemberAccess.Way;
@@ -48,6 +49,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
 
     private final ObservableValue<ClusterImage> cluster;
     private final Tasks tasks;
+    private final ClientRoute route;
     final MemberAccess access;
     private final InstantSource time;
     private final Consumer<StepPlan> finished;
@@ -96,6 +98,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         super(tasks, new Page.FindOut());
         this.cluster = cluster;
         this.tasks = tasks;
+        this.route = connection.api().route();
         this.access = new MemberAccess(connection);
         this.time = time;
         this.finished = finished;
@@ -156,7 +159,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         tasks.start(
                 "look who answers",
                 shown,
-                () -> AnsweringMembers.probe(members),
+                () -> AnsweringMembers.probeOver(route, members),
                 probes -> {
                     update(diagnosis.get().with(probes));
                     again.play();

@@ -3,6 +3,7 @@ package dev.pileus.model.certificates;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.FirstContact;
 import dev.pileus.client.HostAddress;
@@ -98,34 +99,36 @@ public final class CertificateReplacement {
                 expect.accept(Set.of(before));
                 throw failure;
             }
-            var presented = presented(now, members);
+            var presented = presented(server.route(), now, members);
             if (!presented.containsValue(Presented.NEW)) {
                 throw failure;
             }
             return presented;
         }
-        var presented = presented(now, members);
+        var presented = presented(server.route(), now, members);
         expect.accept(Set.of(now));
         return presented;
     }
 
-    private static Map<String, Presented> presented(Fingerprint wanted, List<MemberImage> members) {
+    private static Map<String, Presented> presented(
+            ClientRoute route, Fingerprint wanted, List<MemberImage> members) {
         var end = Deadline.in(TIMEOUT);
         var presented = new LinkedHashMap<String, Presented>();
         for (var member : members) {
-            presented.put(member.name(), presentedBy(member, wanted, end));
+            presented.put(member.name(), presentedBy(route, member, wanted, end));
         }
         return presented;
     }
 
     /// Polls a member until it presents the new certificate or the deadline passes, since members
     /// switch one after the other. Polls at least once.
-    private static Presented presentedBy(MemberImage member, Fingerprint wanted, Deadline end) {
+    private static Presented presentedBy(
+            ClientRoute route, MemberImage member, Fingerprint wanted, Deadline end) {
         var latest = Presented.UNKNOWN;
         do {
             try {
                 var endpoint = Endpoint.parse(member.member().url());
-                var presented = FirstContact.presentedBy(endpoint, Timeouts.DEFAULT);
+                var presented = FirstContact.presentedOver(route, endpoint, Timeouts.DEFAULT);
                 if (Fingerprint.of(presented).equals(wanted)) {
                     return Presented.NEW;
                 }

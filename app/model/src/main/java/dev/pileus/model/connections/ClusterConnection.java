@@ -1,6 +1,7 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.api.Server;
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
@@ -8,6 +9,7 @@ import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.session.LocalCephServices;
 import dev.pileus.cloud.session.TlsCephServices;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.Intervals;
@@ -31,6 +33,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final ServerClient client;
     private final ServerTrust.Renewable trust;
     private final Server server;
+    private final Route route;
     private final CephServices cephServices;
     private final WorkEvents workEvents = new WorkEvents();
     private volatile ConnectionMark mark;
@@ -48,22 +51,26 @@ public final class ClusterConnection implements AutoCloseable {
             ServerClient client,
             ServerTrust.Renewable trust,
             Server server,
-            @Nullable ClientIdentity identity) {
+            @Nullable ClientIdentity identity,
+            Route route) {
+        this.route = route;
         this.connection = connection;
         this.current = connection;
         this.client = client;
         this.trust = trust;
         this.server = server;
-        this.cephServices = cephServices(connection, identity);
+        this.cephServices = cephServices(connection, identity, client.route());
         this.mark = connection.mark();
         client.protect(mark.readOnly());
     }
 
     private static CephServices cephServices(
-            SavedConnection connection, @Nullable ClientIdentity identity) {
+            SavedConnection connection, @Nullable ClientIdentity identity, ClientRoute route) {
         return identity == null && connection.endpoints().getFirst() instanceof Endpoint.Unix unix
-                ? new LocalCephServices(unix.socket())
-                : new TlsCephServices(Objects.requireNonNull(identity));
+                ? route.tunnel()
+                        .map(LocalCephServices::new)
+                        .orElseGet(() -> new LocalCephServices(unix.socket()))
+                : new TlsCephServices(Objects.requireNonNull(identity), route);
     }
 
     /// Returns this connection's purpose (test, staging or production) and read-only flag.
@@ -92,6 +99,11 @@ public final class ClusterConnection implements AutoCloseable {
     /// was opened for repair.
     public boolean isAnswered() {
         return server.isTrusted();
+    }
+
+    /// Returns the route with which the connection was opened. Not API.
+    public Route route() {
+        return route;
     }
 
     public ServerApi api() {

@@ -2,6 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.files.AtomicFile;
@@ -86,6 +87,25 @@ public final class ConnectionBook {
         return connections.stream().filter(each -> each.endpoints().contains(endpoint)).findFirst();
     }
 
+    /// Returns the route of a connection; the environment's if it is not saved. Not API.
+    public synchronized Route route(SavedConnection connection) {
+        return Route.impliedBy(connection.endpoints().getFirst())
+                .orElseGet(() -> RouteEntry.find(entries, connection));
+    }
+
+    /// Changes the route of a saved connection, from its next opening on. Not API.
+    ///
+    /// @return false if there is no such connection
+    public synchronized boolean route(String name, Route route) throws IOException {
+        var document = load();
+        if (named(name).isEmpty()) {
+            return false;
+        }
+        RouteEntry.write(route, entry(document, name));
+        write(document);
+        return true;
+    }
+
     /// Adds a connection, or replaces the one with its name.
     public synchronized void save(SavedConnection connection) throws IOException {
         var document = load();
@@ -111,13 +131,14 @@ public final class ConnectionBook {
     public synchronized SavedConnection remember(ClusterConnection cluster, String wanted)
             throws IOException {
         var document = load();
-        var name = new ConnectionNames(this).free(wanted, cluster.connection());
+        var name = new ConnectionNames(this).free(wanted, cluster);
         named(name)
                 .map(SavedConnection::mark)
                 .filter(mark -> !mark.equals(ConnectionMark.NONE))
                 .ifPresent(cluster::mark);
         var connection = cluster.withLearnedAddresses().renamed(name);
         ConnectionEntry.write(connection, entry(document, name));
+        RouteEntry.write(cluster.route(), entry(document, name));
         write(document);
         return connection;
     }

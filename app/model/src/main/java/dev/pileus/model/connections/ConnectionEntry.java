@@ -54,6 +54,7 @@ final class ConnectionEntry {
     static Optional<Phrase> fault(JsonNode entry) {
         try {
             parse(entry);
+            RouteEntry.read(entry);
             return Optional.empty();
         } catch (IllegalArgumentException unreadable) {
             return Optional.of(

@@ -1,6 +1,7 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.client.Endpoint;
+import dev.pileus.client.internal.route.RemoteSocket;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,18 +21,28 @@ public final class ConnectionNames {
     /// Returns the default name, with a numeric suffix if another cluster has it. A cluster that is
     /// already saved keeps its name.
     public String proposed(ClusterConnection cluster) {
-        return free(obvious(cluster), cluster.connection());
+        return free(obvious(cluster), cluster);
     }
 
     /// Returns a name, with a numeric suffix if another cluster has it.
-    String free(String wanted, SavedConnection connection) {
+    String free(String wanted, ClusterConnection cluster) {
         return Stream.concat(
                         Stream.of(wanted),
                         IntStream.iterate(2, number -> number + 1)
                                 .mapToObj(number -> wanted + "-" + number))
-                .filter(name -> takenBy(name, connection).isEmpty())
+                .filter(name ->
+                        takenBy(name, cluster.connection()).isEmpty()
+                                && !isOnAnotherNetwork(name, cluster))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Recognises a saved cluster that has the same private addresses behind another route.
+    private boolean isOnAnotherNetwork(String name, ClusterConnection cluster) {
+        return book.named(name)
+                .filter(saved -> !saved.pin().equals(cluster.connection().pin()))
+                .filter(saved -> !book.route(saved).equals(cluster.route()))
+                .isPresent();
     }
 
     /// Returns the saved connection with this name if it belongs to another cluster.
@@ -42,7 +53,7 @@ public final class ConnectionNames {
 
     /// Returns whether a connection's name is merely the path of its Unix socket.
     public static boolean isPath(String name) {
-        return name.startsWith("unix:");
+        return name.startsWith("unix:") || name.startsWith(RemoteSocket.SCHEME);
     }
 
     public static String obvious(ClusterConnection cluster) {
@@ -58,6 +69,7 @@ public final class ConnectionNames {
     public static String addressOf(Endpoint endpoint) {
         return switch (endpoint) {
             case Endpoint.Https https -> https.toString().substring("https://".length());
+            case Endpoint.Unix unix when unix.remote().isPresent() -> unix.toString();
             case Endpoint.Unix(var socket) -> socket.toString();
         };
     }

@@ -4,11 +4,14 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
+import dev.pileus.client.FirstContact;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.ServerClient;
+import dev.pileus.client.Timeouts;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.model.connections.ReadToken.UnusableTokenException;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.trust.Authority;
@@ -17,11 +20,13 @@ import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,7 @@ public final class Connector {
     private final Identities identities;
     private final InstantSource time;
     private final ProxySettings proxy;
+    private final Function<SavedConnection, Route> routes;
 
     /// Makes a connector that uses the proxy in the environment of this process.
     ///
@@ -55,6 +61,38 @@ public final class Connector {
         this.identities = new Identities(own);
         this.time = time;
         this.proxy = proxy;
+        this.routes = book::route;
+    }
+
+    private Connector(Connector other, Route route) {
+        directory = other.directory;
+        identities = other.identities;
+        time = other.time;
+        proxy = other.proxy;
+        routes = _ -> route;
+    }
+
+    /// Returns a connector that takes this route instead of the saved ones. Not API.
+    public Connector via(Route route) {
+        return new Connector(this, route);
+    }
+
+    /// Returns the route that a connection would take. The address of a socket decides it. Not API.
+    public Route route(SavedConnection connection) {
+        var first = connection.endpoints().getFirst();
+        return Route.impliedBy(first)
+                .orElseGet(() ->
+                        connection.endpoints().stream().allMatch(Endpoint.Unix.class::isInstance)
+                                ? Route.ENVIRONMENT
+                                : routes.apply(connection));
+    }
+
+    /// Returns the certificate that an endpoint presents along a connection's route.
+    ///
+    /// @throws ClientException if none arrives
+    public X509Certificate presentedBy(
+            SavedConnection connection, Endpoint endpoint, Timeouts timeouts) {
+        return FirstContact.presentedOver(route(connection).forClient(proxy), endpoint, timeouts);
     }
 
     /// Resolves a target to connection settings, without network access.
@@ -101,10 +139,11 @@ public final class Connector {
         try {
             var trust = connection.trust();
             var identity = identities.of(connection);
-            var client = client(connection.endpoints(), trust, identity);
+            var client = client(connection, connection.endpoints(), trust, identity);
             var unknown = ClusterImage.nothing().server();
             return new Opening.Opened(
-                    new ClusterConnection(connection, client, trust, unknown, identity));
+                    new ClusterConnection(
+                            connection, client, trust, unknown, identity, route(connection)));
         } catch (IOException unusable) {
             return new Opening.IdentityUnusable(connection, unusable);
         }
@@ -176,7 +215,7 @@ public final class Connector {
             List<Endpoint> endpoints,
             ServerTrust.Renewable trust,
             Consumer<ServerClient> introduction) {
-        try (var client = client(endpoints, trust, identities.of(connection))) {
+        try (var client = client(connection, endpoints, trust, identities.of(connection))) {
             Optional<String> refusal = Optional.empty();
             try {
                 introduction.accept(client);
@@ -210,7 +249,7 @@ public final class Connector {
 
     private Opening open(SavedConnection connection, @Nullable ClientIdentity identity) {
         var trust = connection.trust();
-        var client = client(connection.endpoints(), trust, identity);
+        var client = client(connection, connection.endpoints(), trust, identity);
         var opening = check(connection, client, trust, identity);
         if (!(opening instanceof Opening.Opened)) {
             client.close();
@@ -218,7 +257,7 @@ public final class Connector {
         return opening;
     }
 
-    private static Opening check(
+    private Opening check(
             SavedConnection connection,
             ServerClient client,
             ServerTrust.Renewable trust,
@@ -227,7 +266,8 @@ public final class Connector {
             var server = client.server().get();
             if (server.isTrusted()) {
                 return new Opening.Opened(
-                        new ClusterConnection(connection, client, trust, server, identity));
+                        new ClusterConnection(
+                                connection, client, trust, server, identity, route(connection)));
             }
             return identity == null
                     ? new Opening.Failed(connection, new Trouble.NotTrusted(server.auth()))
@@ -247,9 +287,12 @@ public final class Connector {
     }
 
     private ServerClient client(
+            SavedConnection connection,
             List<Endpoint> endpoints,
             ServerTrust.Renewable trust,
             @Nullable ClientIdentity identity) {
-        return ServerClient.open(ClientSettings.https(endpoints, trust, identity).through(proxy));
+        return ServerClient.open(
+                ClientSettings.https(endpoints, trust, identity),
+                route(connection).forClient(proxy));
     }
 }

@@ -1,11 +1,13 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +63,10 @@ public final class OpeningTexts {
     /// Explains in plain words why a server cannot be read. Omits the request and the original
     /// error message, unless that message is the only known reason.
     public String briefly(String server, Trouble trouble) {
+        return overSsh(server, trouble).orElseGet(() -> summary(server, trouble));
+    }
+
+    private String summary(String server, Trouble trouble) {
         return switch (trouble) {
             case Trouble.Unreachable(var cause, var _) ->
                     messages.text("opening.brief." + cause.name().toLowerCase(Locale.ROOT), server);
@@ -75,6 +81,23 @@ public final class OpeningTexts {
 
     /// Explains why a server cannot be read, including the original error message.
     public String of(String server, Trouble trouble) {
+        return overSsh(server, trouble).orElseGet(() -> details(server, trouble));
+    }
+
+    private Optional<String> overSsh(String server, Trouble trouble) {
+        return Optional.of(trouble)
+                .filter(Trouble.Unreachable.class::isInstance)
+                .flatMap(unreachable -> SshProblem.in(unreachable.words()))
+                .map(problem ->
+                        messages.text(
+                                "opening.ssh." + problem.kind().name().toLowerCase(Locale.ROOT),
+                                server,
+                                problem.host().toString(),
+                                problem.words(),
+                                "ssh " + String.join(" ", problem.host().arguments())));
+    }
+
+    private String details(String server, Trouble trouble) {
         return switch (trouble) {
             case Trouble.Unreachable(var cause, var words) ->
                     messages.text(

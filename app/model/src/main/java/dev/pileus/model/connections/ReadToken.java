@@ -3,6 +3,7 @@ package dev.pileus.model.connections;
 import dev.pileus.api.InvalidTokenException;
 import dev.pileus.api.TrustToken;
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.Fingerprint;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,8 @@ record ReadToken(String text, Fingerprint issuer, List<Endpoint> endpoints, Trus
     /// Parses an address; skips an invalid one, since the token may have others.
     private static Stream<Endpoint> endpoint(String address) {
         try {
-            return Stream.of(Endpoint.parse(address));
+            return Stream.of(Endpoint.parse(address))
+                    .filter(endpoint -> Route.impliedBy(endpoint).isEmpty());
         } catch (IllegalArgumentException unusable) {
             return Stream.empty();
         }

@@ -4,6 +4,8 @@ import dev.pileus.api.Certificate;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -139,6 +141,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         public void run(ServerApi cluster) {
             var problem =
                     remote.run(
+                            cluster.route(),
                             wanted.target(),
                             wanted.address(),
                             wanted.token(),

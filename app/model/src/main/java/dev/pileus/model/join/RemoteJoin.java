@@ -5,6 +5,7 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.Failure;
 import dev.pileus.client.HostAddress;
@@ -16,6 +17,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
@@ -53,31 +55,35 @@ public record RemoteJoin(Connector connector, String certificate) {
 
     /// Joins the server; blocks until the join ends, waiting up to 10 minutes for its operation.
     ///
+    /// @param route the cluster's, which also leads to a server that has no saved connection
     /// @param clears whether the user has accepted the loss of the server's existing data
     /// @param where the socket path, connection name or address of the server
     /// @param address where the other members will reach it; the default port is added if missing
     /// @return the problem; empty if no failure was seen
     Optional<Problem> run(
+            ClientRoute route,
             String where,
             String address,
             JoinToken token,
             List<MemberConfigKey> config,
             boolean clears) {
         var resolution = resolve(where);
-        if (!(resolution instanceof Resolution.Found(var connection, var _))) {
+        if (!(resolution instanceof Resolution.Found(var connection, var origin))) {
             return problem(new Phrase.Told(messages -> new OpeningTexts(messages).of(resolution)));
         }
         if (connection.mark().readOnly()) {
             return problem(Phrase.of("join.here.readOnly", connection.name()));
         }
-        var opening = connector.open(connection);
+        var routed =
+                origin == Resolution.Origin.SAVED ? connector : connector.via(Route.beside(route));
+        var opening = routed.open(connection);
         if (!(opening instanceof Opening.Opened(var opened))) {
             return problem(new Phrase.Told(messages -> new OpeningTexts(messages).of(opening)));
         }
         try (opened) {
             var held = clears ? "" : held(opened.api());
             return held.isEmpty()
-                    ? join(opened.api(), address, token, config)
+                    ? join(route, opened.api(), address, token, config)
                     : Optional.of(
                             new Problem(
                                     Phrase.of("join.here.held", held), Problem.Kind.HOLDS_DATA));
@@ -118,14 +124,14 @@ public record RemoteJoin(Connector connector, String certificate) {
 
     /// Returns the first address in the token that responds, since a member may have gone offline;
     /// the first address if none does.
-    private static String answering(JoinToken token) {
+    private static String answering(ClientRoute route, JoinToken token) {
         var members =
                 token.addresses().stream()
                         .map(address ->
                                 new DatabaseMember(
                                         address, "https://" + address, "", Optional.empty()))
                         .toList();
-        var present = AnsweringMembers.of(members);
+        var present = AnsweringMembers.probeOver(route, members).certificates();
         return token.addresses().stream()
                 .filter(present::containsKey)
                 .findFirst()
@@ -133,7 +139,11 @@ public record RemoteJoin(Connector connector, String certificate) {
     }
 
     private Optional<Problem> join(
-            ServerApi server, String address, JoinToken token, List<MemberConfigKey> config) {
+            ClientRoute route,
+            ServerApi server,
+            String address,
+            JoinToken token,
+            List<MemberConfigKey> config) {
         if (server.cluster().get().enabled()) {
             return problem(Phrase.of("join.here.clustered"));
         }
@@ -141,7 +151,7 @@ public record RemoteJoin(Connector connector, String certificate) {
                 new ClusterJoin(
                         token.serverName(),
                         HostAddress.parse(address).toString(),
-                        answering(token),
+                        answering(route, token),
                         certificate,
                         token.encode(),
                         config);

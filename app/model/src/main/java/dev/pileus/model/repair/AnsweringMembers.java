@@ -1,5 +1,8 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.client.ClientRoute;
+import dev.pileus.client.HostAddress;
+import dev.pileus.client.ProxySettings;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
@@ -24,6 +27,10 @@ public final class AnsweringMembers {
     static final Timeouts SHORT =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4));
 
+    private static final Timeouts WITH_LOGIN =
+            new Timeouts(Duration.ofSeconds(4), SHORT.read(), Duration.ofSeconds(15));
+    private static final int SSH_PROCESSES = 32;
+
     private AnsweringMembers() {}
 
     /// Probes all members concurrently; blocks for a few seconds at most.
@@ -36,12 +43,26 @@ public final class AnsweringMembers {
     /// Probes all members concurrently, and reports which answer, which refuse the connection and
     /// which are silent.
     public static Probes probe(List<DatabaseMember> members) {
+        return probeOver(ClientRoute.following(ProxySettings.ofThisProcess()), members);
+    }
+
+    /// Probes all members concurrently along the route of their cluster's connection.
+    public static Probes probeOver(ClientRoute route, List<DatabaseMember> members) {
+        var addresses =
+                members.stream()
+                        .flatMap(member -> HostAddress.tryParse(member.url()).stream())
+                        .toList();
         return summarize(
                 members.stream()
                         .gather(
                                 Gatherers.mapConcurrent(
-                                        Integer.MAX_VALUE,
-                                        member -> Map.entry(member.name(), probe(member))))
+                                        route.tunnel().isPresent()
+                                                ? SSH_PROCESSES
+                                                : Integer.MAX_VALUE,
+                                        member ->
+                                                Map.entry(
+                                                        member.name(),
+                                                        probe(route, member, addresses))))
                         .toList());
     }
 
@@ -118,9 +139,14 @@ public final class AnsweringMembers {
                                 > Collections.frequency(shown, certificate));
     }
 
-    private static PortProbe probe(DatabaseMember member) {
+    private static PortProbe probe(
+            ClientRoute route, DatabaseMember member, List<HostAddress> addresses) {
         try {
-            return PortProbe.of(member.url(), SHORT);
+            return PortProbe.of(
+                    route,
+                    member.url(),
+                    route.tunnel().isPresent() ? WITH_LOGIN : SHORT,
+                    () -> addresses);
         } catch (IllegalArgumentException noAddress) {
             return new PortProbe(Result.SILENT, Optional.empty());
         }

@@ -28,6 +28,7 @@ import java.util.function.Function;
 public record DatabaseRepair(
         Diagnosis diagnosis, String copy, Function<List<DatabaseMember>, Probes> prober)
         implements StepPlan, HostChange {
+    /// The default prober, which a run replaces by one that takes its connection's route.
     private static final Function<List<DatabaseMember>, Probes> NETWORK = AnsweringMembers::probe;
 
     public DatabaseRepair {
@@ -213,7 +214,10 @@ public record DatabaseRepair(
             implements Task {
         @Override
         public void run(ServerApi server) {
-            var probes = prober.apply(members);
+            var probes =
+                    prober.equals(NETWORK)
+                            ? AnsweringMembers.probeOver(server.route(), members)
+                            : prober.apply(members);
             var answering = probes.certificates();
             if (configurations.stream()
                     .anyMatch(nodes -> AnsweringMembers.quorum(nodes, answering).holds())) {

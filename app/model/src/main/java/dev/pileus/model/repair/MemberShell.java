@@ -3,7 +3,6 @@ package dev.pileus.model.repair;
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,21 +48,6 @@ public record MemberShell(String host) implements CommandShell {
                 .formatted(command, ShellWords.quotedIfNeeded(command));
     }
 
-    /// Returns a command line that runs the script, in printable ASCII without double quotes, which
-    /// Java on Windows does not escape. The host's `printf` decodes it, so standard input stays
-    /// free.
-    static String sshArgument(String script) {
-        var encoded = new StringBuilder();
-        for (byte each : script.getBytes(StandardCharsets.UTF_8)) {
-            if (each < ' ' || each > '~' || "\"'\\!".indexOf(each) >= 0) {
-                encoded.append("\\0%03o".formatted(Byte.toUnsignedInt(each)));
-            } else {
-                encoded.append((char) each);
-            }
-        }
-        return "sh -c 'IFS=; set -f; exec sh -c $(printf %b $1)' sh '" + encoded + "'";
-    }
-
     /// Runs a command as root and blocks until it has ended. Standard input is closed, so a
     /// password prompt fails. Uses the built-in SSH client if `ssh` cannot be started.
     ///
@@ -80,7 +64,7 @@ public record MemberShell(String host) implements CommandShell {
             words.add("ssh");
             OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
             words.addAll(List.of(host.strip().split("\\s+")));
-            words.add(sshArgument(asRoot(command)));
+            words.add(ShellWords.sshArgument(asRoot(command)));
         } else {
             words.addAll(List.of("sh", "-c", asRoot(command)));
         }

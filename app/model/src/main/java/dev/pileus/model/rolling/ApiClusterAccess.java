@@ -8,6 +8,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
@@ -135,6 +136,11 @@ final class ApiClusterAccess implements ClusterAccess {
                     switch (failed.failure()) {
                         case Failure.Refused(var status, _) when status == UNAVAILABLE ->
                                 Standing.WAITING;
+                        case Failure.Unreachable(_, var detail)
+                                when SshProblem.in(detail)
+                                        .filter(ssh -> ssh.kind().isOfRoute())
+                                        .isPresent() ->
+                                Standing.UNKNOWN;
                         case Failure.Unreachable _, Failure.NoAnswer _, Failure.ConnectionLost _ ->
                                 Standing.SILENT;
                         default -> Standing.UNKNOWN;

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.health.Headroom;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.internal.ServiceDoubts;
@@ -131,7 +132,8 @@ record TurnOrder(
     /// Returns the member whose unix socket the console uses; empty for a network connection.
     String socketMember() {
         return survey.image().link() instanceof Link.Connected(var endpoint, _)
-                        && endpoint.startsWith("unix:")
+                        && (endpoint.startsWith("unix:")
+                                || endpoint.startsWith(RemoteSocket.SCHEME))
                 ? survey.image().server().environment().serverName()
                 : "";
     }

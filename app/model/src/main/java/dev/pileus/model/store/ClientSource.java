@@ -24,6 +24,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.EventStream.EventReceiver;
 import dev.pileus.client.Failure;
+import dev.pileus.client.HostAddress;
 import dev.pileus.client.MemberCalls;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
@@ -253,10 +254,22 @@ public final class ClientSource implements ClusterSource {
     @Override
     public Optional<Boolean> accepts(ClusterMember member, Duration timeout) {
         try {
-            return PortProbe.of(member.url(), new Timeouts(timeout, timeout, timeout)).answers();
+            return PortProbe.of(
+                            api.route(),
+                            member.url(),
+                            new Timeouts(timeout, timeout, timeout),
+                            this::addresses)
+                    .answers();
         } catch (IllegalArgumentException noAddress) {
             return Optional.empty();
         }
+    }
+
+    private List<HostAddress> addresses() {
+        return api.endpoints().stream()
+                .filter(Endpoint.Https.class::isInstance)
+                .map(endpoint -> ((Endpoint.Https) endpoint).address())
+                .toList();
     }
 
     /// Asks a member directly which member is the leader. Returns empty over a unix socket, where

@@ -3,6 +3,7 @@ package dev.pileus.model.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.pileus.base.internal.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ class MemberShellTest {
     void sendsAScriptToSshWithoutDoubleQuotes() throws Exception {
         var text = "\"1  $two\" * 'it' \\c \\0101 100%s!\n\t日本";
         var argument =
-                MemberShell.sshArgument(
+                ShellWords.sshArgument(
                         "cat <<'END'\n"
                                 + text
                                 + "\nEND\ncat; words='a /de[v]'; printf '<%s>' $words; exit 7");

@@ -16,7 +16,10 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -41,6 +44,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.SshBastion;
 import dev.pileus.testkit.WriteWatch;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
@@ -60,6 +64,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +94,55 @@ class RollingIT {
             upgrade(cluster, hosts, connection);
             restart(cluster, hosts, connection);
         }
+    }
+
+    /// The sshd stands on m1: it is down while that member reboots.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @RealIncus
+    void survivesTheLossOfItsTunnel(boolean socket) throws IOException {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces());
+                var bastion = new SshBastion(cluster);
+                var hosts = new LoopbackHosts(cluster);
+                var connection = overSsh(cluster, socket);
+                var runner = runner(connection)) {
+            cluster.launch("web", "m2");
+            hosts.keepAway("m1");
+            start(runner, request(Job.REBOOT, cluster, hosts));
+
+            until(runner, _ -> cluster.client("operation", "list").contains("Evacuating"));
+            assertThat(bastion.killTunnels()).isPositive();
+
+            until(runner, _ -> hosts.reboots().contains("m1"));
+            bastion.stop();
+            var rebooted = hosts.reboots();
+            await().during(Duration.ofSeconds(8))
+                    .atMost(LONG)
+                    .until(hosts::reboots, rebooted::equals);
+            hosts.bringBack("m1");
+            bastion.restart();
+
+            finished(runner);
+            assertThat(hosts.reboots()).containsExactlyInAnyOrderElementsOf(names(cluster));
+            assertThat(connection.api().instances().list())
+                    .singleElement()
+                    .matches(one -> one.isUp() && one.location().equals("m2"));
+        }
+    }
+
+    private ClusterConnection overSsh(RealCluster cluster, boolean socket) throws IOException {
+        var address = "ssh://" + SshBastion.HOST;
+        var connector = connector(directory).via(Route.parse(address));
+        if (socket) {
+            var found =
+                    (Resolution.Found)
+                            connector.resolve(Target.parse(address + cluster.socket("m1")));
+            return ((Opening.Opened) connector.open(found.connection())).cluster();
+        }
+        var token = cluster.issueTrustToken("rolling");
+        return ((Opening.Opened)
+                        connector.openWithToken(Connector.connection(token).orElseThrow(), token))
+                .cluster();
     }
 
     private void upgrade(RealCluster cluster, LoopbackHosts hosts, ClusterConnection connection)

@@ -3,6 +3,7 @@ package dev.pileus.model.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.FirstContact;
 import dev.pileus.client.ProxySettings;
@@ -41,21 +42,23 @@ class PortProbeTest {
 
             var probe =
                     PortProbe.of(
-                            new ProxySettings("127.0.0.1:" + proxy.getLocalPort(), ""),
+                            ClientRoute.following(
+                                    new ProxySettings("127.0.0.1:" + proxy.getLocalPort(), "")),
                             way -> {
-                                if (!way.equals(ProxySettings.NONE)) {
+                                if (!way.equals(ClientRoute.DIRECT)) {
                                     return contact(Endpoint.parse("member.test"), way);
                                 }
                                 return direct ? CERTIFICATE : contact(closed, way);
-                            });
+                            },
+                            () -> false);
 
             assertThat(probe.result()).isEqualTo(expected);
             assertThat(probe.answers().isEmpty()).isEqualTo(!direct && status != 503);
         }
     }
 
-    private static Fingerprint contact(Endpoint endpoint, ProxySettings way) {
-        return Fingerprint.of(FirstContact.presentedBy(endpoint, SHORT, way));
+    private static Fingerprint contact(Endpoint endpoint, ClientRoute way) {
+        return Fingerprint.of(FirstContact.presentedOver(way, endpoint, SHORT));
     }
 
     private static ServerSocket listen() throws IOException {

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /// The unix socket of `cloud serve`. It follows the group and mode of the daemon's socket, so that
 /// it admits the same users; until the daemon's socket exists, it admits only its owner.
 final class ServiceSocket implements AutoCloseable {
+    static final String NAME = "cloud.socket";
     private static final Logger LOG = LoggerFactory.getLogger(ServiceSocket.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
@@ -50,7 +51,7 @@ final class ServiceSocket implements AutoCloseable {
     }
 
     static Path beside(Path daemonSocket) {
-        return daemonSocket.resolveSibling("cloud.socket");
+        return daemonSocket.resolveSibling(NAME);
     }
 
     /// Creates the socket, and replaces one that an earlier run has left.

@@ -1,6 +1,7 @@
 package dev.pileus.cloud.session;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.CloudException;
@@ -17,12 +18,19 @@ import java.util.Optional;
 /// member's configuration names. Thread-safe.
 public final class TlsCephServices implements CephServices {
     private final ClientIdentity identity;
+    private final ClientRoute route;
 
     /// Creates a client that authenticates to `cloud serve` with the given certificate.
     ///
     /// @param identity a certificate that the cluster trusts without restriction, with its key
     public TlsCephServices(ClientIdentity identity) {
+        this(identity, ClientRoute.DIRECT);
+    }
+
+    /// Creates a client that takes the route of the cluster's connection.
+    public TlsCephServices(ClientIdentity identity, ClientRoute route) {
         this.identity = identity;
+        this.route = route;
     }
 
     @Override
@@ -41,7 +49,7 @@ public final class TlsCephServices implements CephServices {
     CloudHost open(Target target) {
         var address = address(target);
         try {
-            var connection = TlsConnection.connect(address, identity);
+            var connection = TlsConnection.connect(address, identity, route);
             if (!connection.peer().hex().equals(target.address().fingerprint())) {
                 connection.channel().close();
                 throw CloudException.of(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -58,6 +59,12 @@ public final class FrameChannel implements AutoCloseable {
                 Channels.newOutputStream(socket),
                 socket,
                 HANDSHAKE_TIME);
+    }
+
+    /// Returns a channel without encryption of its own, for a socket that ssh carries.
+    public static FrameChannel over(Socket socket) throws IOException {
+        return new FrameChannel(
+                socket.getInputStream(), socket.getOutputStream(), socket, HANDSHAKE_TIME);
     }
 
     /// Reads a message of the handshake.

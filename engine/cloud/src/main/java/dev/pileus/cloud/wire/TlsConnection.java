@@ -1,15 +1,16 @@
 package dev.pileus.cloud.wire;
 
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.HostAddress;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Objects;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -29,20 +30,22 @@ public record TlsConnection(FrameChannel channel, Fingerprint peer, InetAddress 
     /// Opens a TLS connection to a server, bypassing any proxy.
     public static TlsConnection connect(HostAddress server, ClientIdentity identity)
             throws IOException {
-        var socket = new Socket(Proxy.NO_PROXY);
-        try {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), CONNECT_MILLIS);
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
-        return secure(socket, identity, true);
+        return connect(server, identity, ClientRoute.DIRECT);
+    }
+
+    /// Opens a TLS connection to a server at the end of a route.
+    public static TlsConnection connect(
+            HostAddress server, ClientIdentity identity, ClientRoute route) throws IOException {
+        return secure(route.connect(server, Duration.ofMillis(CONNECT_MILLIS)), identity, true);
     }
 
     /// Runs the TLS handshake, and closes the socket if that fails.
     static TlsConnection secure(Socket socket, ClientIdentity identity, boolean asClient)
             throws IOException {
-        var address = socket.getInetAddress();
+        // A SOCKS proxy does not tell the address that it has resolved.
+        var address =
+                Objects.requireNonNullElse(
+                        socket.getInetAddress(), InetAddress.ofLiteral("0.0.0.0"));
         try {
             socket.setTcpNoDelay(true);
             var tls =

@@ -1,0 +1,79 @@
+package dev.pileus.client.internal.route;
+
+import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.internal.Subprocess;
+import dev.pileus.client.internal.route.SshProblem.Kind;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+/// Builds the command lines of the system's `ssh` for one host. The user's configuration applies,
+/// except where it would prompt, accept a changed host key or disturb the byte stream.
+final class SshCommand {
+    static final Duration LOGIN_TIME = Duration.ofSeconds(30);
+    private static final List<String> OPTIONS =
+            List.of(
+                    "BatchMode=yes",
+                    "ConnectTimeout=10",
+                    "ServerAliveInterval=5",
+                    "ServerAliveCountMax=3",
+                    "ClearAllForwardings=yes",
+                    "ControlPersist=no",
+                    "ForwardAgent=no",
+                    "ForwardX11=no",
+                    "PermitLocalCommand=no",
+                    "RemoteCommand=none",
+                    "RequestTTY=no");
+
+    private final SshHost host;
+    private final List<String> program;
+    private final List<String> configuration;
+
+    /// Evaluates the user's configuration for the host, without connecting.
+    SshCommand(List<String> program, SshHost host) throws IOException, InterruptedException {
+        this.host = host;
+        this.program = program;
+        var result = query("-G");
+        if (result.code() != 0) {
+            throw new SshException(SshLog.ofLogin(host, result.errors().lines().toList()));
+        }
+        configuration = result.output().lines().toList();
+    }
+
+    SshHost host() {
+        return host;
+    }
+
+    /// Returns whether a master connection of the user's is open at the configured `ControlPath`.
+    boolean hasUsersMaster() throws IOException, InterruptedException {
+        return configuration.stream().anyMatch(line -> line.startsWith("controlpath "))
+                && query("-Ocheck").code() == 0;
+    }
+
+    /// Returns a modifiable command line that ends with the destination.
+    List<String> with(List<String> options) {
+        var words = new ArrayList<>(program);
+        words.addAll(options);
+        OPTIONS.forEach(option -> words.add("-o" + option));
+        if (configuration.contains("stricthostkeychecking false")) {
+            words.add("-oStrictHostKeyChecking=accept-new");
+        }
+        words.addAll(host.arguments());
+        return words;
+    }
+
+    private ProgramResult query(String option) throws IOException, InterruptedException {
+        var words = new ArrayList<>(program);
+        words.add(option);
+        words.addAll(host.arguments());
+        try {
+            return Subprocess.start(new ProcessBuilder(words)).await(LOGIN_TIME);
+        } catch (IOException missing) {
+            throw new SshException(Kind.NOT_INSTALLED, host, String.valueOf(missing.getMessage()));
+        } catch (TimeoutException hung) {
+            throw new SshException(Kind.TUNNEL_BROKEN, host, "ssh " + option + " does not end");
+        }
+    }
+}
