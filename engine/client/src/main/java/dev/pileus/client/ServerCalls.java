@@ -77,9 +77,12 @@ public final class ServerCalls {
         return calls.send(request).listOf(AuthIdentity.class);
     }
 
-    /// Returns this client's entitlements on the server itself, such as `admin`; empty if its
-    /// access does not come from authorization groups. Needs LXD's `access_management`, and HTTPS.
-    public Optional<Set<String>> entitlements() {
+    /// An entitlement, such as `can_edit`, on the entity at a URL.
+    public record Permission(String entityType, String url, String entitlement) {}
+
+    /// Returns what this client's groups grant, without the entitlements that those imply; empty if
+    /// its access does not come from groups. Needs LXD's `access_management`, and HTTPS.
+    public Optional<Set<Permission>> permissions() {
         var identity =
                 calls.send(ApiRequest.of("GET", "auth", "identities", "current"))
                         .as(JsonNode.class);
@@ -89,9 +92,11 @@ public final class ServerCalls {
                 ? Optional.of(
                         permissions
                                 .valueStream()
-                                .filter(one ->
-                                        one.path("entity_type").asString("").equals("server"))
-                                .map(one -> one.path("entitlement").asString(""))
+                                .map(one ->
+                                        new Permission(
+                                                one.path("entity_type").asString(""),
+                                                one.path("url").asString(""),
+                                                one.path("entitlement").asString("")))
                                 .collect(Collectors.toUnmodifiableSet()))
                 : Optional.empty();
     }

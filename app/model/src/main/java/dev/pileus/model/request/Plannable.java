@@ -11,13 +11,13 @@ public interface Plannable {
     /// Returns what the request changes or creates.
     Subject subject();
 
-    /// Computes the plan to show and run, without asking a server. It has an obstacle if the
-    /// request needs an administrator and the console's certificate is restricted, or if it
-    /// conflicts with a rolling maintenance or a repair.
+    /// Computes the plan to show and run, without asking a server. It has an obstacle if the client
+    /// lacks a right that it needs, or if it conflicts with a rolling maintenance or a repair.
     default PlannedChange plan(ClusterImage image, PlanningContext context) {
         var draft = draft(image, context);
-        if (needsAdministrator() && image.isRestricted()) {
-            return RefusedPlan.restricted(draft);
+        var forbidden = RequestRights.refusal(this, image);
+        if (forbidden.isPresent()) {
+            return new RefusedPlan(draft, forbidden.get(), true);
         }
         return OwnWorkGuard.refusal(this, image)
                 .<PlannedChange>map(why -> new RefusedPlan(draft, why, false))

@@ -4,10 +4,13 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -109,7 +112,9 @@ final class RollingPlanner {
             return Optional.of(Phrase.of("rollingrun.obstacle.standalone"));
         }
         if (image.isRestricted()) {
-            return Optional.of(Phrase.of("rollingrun.obstacle.restricted"));
+            return IdentityView.of(image) == IdentityView.Extent.BY_CERTIFICATE
+                    ? Optional.of(Phrase.of("rollingrun.obstacle.restricted"))
+                    : Right.ADMINISTER.refusal(new Entity.Console(), image).map(Remark::headline);
         }
         var unknown =
                 request.members().stream().filter(name -> image.member(name).isEmpty()).toList();

@@ -9,6 +9,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,8 @@ public interface SharedKind<S extends Subject, T, U extends Record>
     default List<Doubt> doubts(S subject, ClusterImage image) {
         var doubts = new ArrayList<Doubt>();
         // Only the resources of the default project have users in other projects.
-        if (image.isRestricted() && subject.project().equals(Project.DEFAULT)) {
+        if ((image.isRestricted() && subject.project().equals(Project.DEFAULT))
+                || IdentityView.in(image).mayMiss(subject.project())) {
             doubts.add(new Doubt.Restricted());
         }
         Doubt.about(image, UnreadPart.Part.INSTANCES).ifPresent(doubts::add);

@@ -2,16 +2,25 @@ package dev.pileus.model.store.internal;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// How much of the cluster an LXD identity sees. LXD shows its settings to one with `can_edit`, but
 /// silently leaves out of its lists what that identity may not view.
-public record IdentityView(Extent extent) {
+///
+/// @param grants what its groups grant; empty unless all of that was read and understood
+public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
+    private IdentityView(Extent extent) {
+        this(extent, Optional.empty());
+    }
+
     public enum Extent {
         /// Access does not come from authorization groups, so the trust store decides.
         BY_CERTIFICATE,
@@ -22,10 +31,40 @@ public record IdentityView(Extent extent) {
     }
 
     public static Extent of(ClusterImage image) {
+        return in(image).extent();
+    }
+
+    public static IdentityView in(ClusterImage image) {
         return Observations.of(image)
                 .get(IdentityView.class)
-                .map(IdentityView::extent)
-                .orElseGet(() -> applies(image) ? Extent.UNREAD : Extent.BY_CERTIFICATE);
+                .orElseGet(() ->
+                        new IdentityView(applies(image) ? Extent.UNREAD : Extent.BY_CERTIFICATE));
+    }
+
+    /// Returns the view of a fine-grained identity.
+    public static IdentityView granting(Set<Permission> permissions) {
+        var parsed = permissions.stream().map(Grant::of).toList();
+        var grants =
+                parsed.stream().flatMap(Optional::stream).collect(Collectors.toUnmodifiableSet());
+        var onServer =
+                grants.stream()
+                        .filter(one -> one.type().equals("server"))
+                        .map(Grant::entitlement)
+                        .collect(Collectors.toSet());
+        return new IdentityView(
+                extent(onServer),
+                Optional.of(grants).filter(_ -> parsed.stream().allMatch(Optional::isPresent)));
+    }
+
+    /// Returns whether lists may lack entities of a project, or of any project if the name is
+    /// empty.
+    public boolean mayMiss(String project) {
+        return (extent == Extent.PARTIAL || extent == Extent.UNREAD)
+                && grants.orElse(Set.of()).stream()
+                        .filter(one ->
+                                one.type().equals("project") && one.project().equals(project))
+                        .map(Grant::entitlement)
+                        .noneMatch(Set.of("viewer", "operator")::contains);
     }
 
     private static boolean applies(ClusterImage image) {
@@ -60,18 +99,16 @@ public record IdentityView(Extent extent) {
                 return new IdentityView(Extent.BY_CERTIFICATE);
             }
             try {
-                return new IdentityView(
-                        api.server()
-                                .entitlements()
-                                .map(granted -> extent(granted))
-                                .orElse(Extent.BY_CERTIFICATE));
+                return api.server()
+                        .permissions()
+                        .map(IdentityView::granting)
+                        .orElseGet(() -> new IdentityView(Extent.BY_CERTIFICATE));
             } catch (ClientException failed) {
                 LOG.debug("Cannot read the current identity: {}", failed.getMessage());
                 // A certificate that is trusted only through a CA has no identity.
-                return new IdentityView(
-                        failed.isNotFound() || failed.isBadRequest()
-                                ? Extent.BY_CERTIFICATE
-                                : of(image));
+                return failed.isNotFound() || failed.isBadRequest()
+                        ? new IdentityView(Extent.BY_CERTIFICATE)
+                        : in(image);
             }
         }
     }

@@ -1,0 +1,93 @@
+package dev.pileus.model.request;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Remark;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The rights that requests need. A request that is not listed here edits its subject.
+final class RequestRights {
+    private RequestRights() {}
+
+    /// Returns the first right that the client is known to lack for any step of a request.
+    static Optional<Remark> refusal(Plannable request, ClusterImage image) {
+        return onSubject(request)
+                .refusal(request.subject(), image)
+                .or(() -> ofOtherSteps(request, image));
+    }
+
+    private static Right onSubject(Plannable request) {
+        return switch (request) {
+            case InstanceRequest.Create _,
+                    ArchiveRequest.ImportInstance _,
+                    ArchiveRequest.ImportVolume _,
+                    DefinitionChange.Define _,
+                    DefinitionChange.CreateProfile _,
+                    DefinitionChange.CreateProject _,
+                    ImageChange.Upload _,
+                    ImageChange.Download _,
+                    ImageChange.Copy _,
+                    VolumeRequest.Create _,
+                    VolumeRequest.Copy _,
+                    ResourceRequest.Create _,
+                    AccessRequest.IssueToken _ ->
+                    Right.CREATE;
+            case InstanceRequest.Delete _,
+                    DefinitionChange.Delete _,
+                    VolumeRequest.Delete _,
+                    ResourceRequest.Delete _,
+                    AccessRequest.RevokeClient _ ->
+                    Right.DELETE;
+            case InstanceRequest.Snapshot _,
+                    InstanceRequest.DeleteSnapshot _,
+                    VolumeRequest.Snapshot _,
+                    VolumeRequest.DeleteSnapshot _ ->
+                    Right.SNAPSHOTS;
+            case ConfigChange _, ResourceRequest.Edit _, AccessRequest.RestrictClient _ ->
+                    Right.EDIT;
+            case InstanceRequest.ChangePower _ -> Right.POWER;
+            case ArchiveRequest.Export _ -> Right.BACKUPS;
+            case ImageChange.AddAlias _ -> Right.ADD_ALIAS;
+            case ImageChange.RemoveAlias _ -> Right.REMOVE_ALIAS;
+            case VolumeRequest.Attach _, VolumeRequest.Detach _ -> Right.NONE;
+            case VolumeRequest.Batch batch -> Right.of(batch.kind());
+            default -> request.needsAdministrator() ? Right.ADMINISTER : Right.EDIT;
+        };
+    }
+
+    private static Optional<Remark> ofOtherSteps(Plannable request, ClusterImage image) {
+        return switch (request) {
+            case InstanceRequest.Create create when create.starts() ->
+                    Right.POWER.refusal(create.subject(), image);
+            case InstanceRequest.Delete _ -> ofStopping(request, Instance::isUp, image);
+            // A virtual machine may migrate live.
+            case InstanceRequest.Move _ ->
+                    ofStopping(request, one -> one.isUp() && !one.isVirtualMachine(), image);
+            case VolumeRequest.Attach attach ->
+                    Right.EDIT.refusal(entity(attach.instance()), image);
+            case VolumeRequest.Detach detach ->
+                    Right.EDIT.refusal(entity(detach.instance()), image);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Remark> ofStopping(
+            Plannable request, Predicate<Instance> stops, ClusterImage image) {
+        var stopped =
+                image.instancesOf(request.subject()).stream()
+                        .filter(stops)
+                        .map(one -> entity(InstanceKey.of(one)))
+                        .toList();
+        return Subject.of(stopped).flatMap(all -> Right.POWER.refusal(all, image));
+    }
+
+    private static Entity entity(InstanceKey instance) {
+        return new Entity.Instance(instance.project(), instance.name());
+    }
+}
