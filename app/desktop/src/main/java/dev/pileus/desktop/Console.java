@@ -87,6 +87,7 @@ final class Console {
                         .orElse(Theme.following(Platform.getPreferences().getColorScheme()));
         var look = new Look(theme, language, workstation);
         shell = new Shell(clock, language, look, new Actions(), new Selection());
+        shell.actions().checkRightsIn(cluster.image()::get);
         activity = new Activity(shell);
         inspector = new Inspector(shell, cluster, tasks);
         RememberedLook.keep(shell, settings, lifetime);

@@ -10,12 +10,14 @@ import dev.pileus.model.acl.internal.NetworkAclKind;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -34,15 +36,18 @@ public final class AclActions {
     public void offer() {
         context.offer(
                 Action.of(
-                        "acl.create",
-                        Phrase.of("acl.create"),
-                        MaterialDesignP.PLUS,
-                        subject ->
-                                subject instanceof Entity.Console
-                                        && KIND.isSupported(context.image()),
-                        _ -> create()));
-        offer("acl.edit", MaterialDesignP.PENCIL, this::edit);
-        offer(
+                                "acl.create",
+                                Phrase.of("acl.create"),
+                                MaterialDesignP.PLUS,
+                                subject ->
+                                        subject instanceof Entity.Console
+                                                && KIND.isSupported(context.image()),
+                                _ -> create())
+                        .needs(
+                                Right.CREATE,
+                                _ -> new NetworkAcl.Id(context.home(NetworkAcl.FEATURE), "")));
+        context.offer(action("acl.edit", MaterialDesignP.PENCIL, this::edit));
+        offerOnTarget(
                 "acl.attach",
                 MaterialDesignL.LINK,
                 acl ->
@@ -51,7 +56,7 @@ public final class AclActions {
                                 acl,
                                 AclTarget.free(acl, context.image()),
                                 target -> target.attach(acl.name(), context.server())));
-        offer(
+        offerOnTarget(
                 "acl.detach",
                 MaterialDesignL.LINK_OFF,
                 acl ->
@@ -62,18 +67,29 @@ public final class AclActions {
                                 target -> target.detach(acl.name(), context.server())));
     }
 
-    private void offer(String id, Ikon icon, Consumer<NetworkAcl.Id> run) {
-        context.offer(
-                Action.of(
-                        id,
-                        Phrase.of(id),
-                        icon,
-                        NetworkAcl.Id.class::isInstance,
-                        subject -> run.accept((NetworkAcl.Id) subject)));
+    private static Action action(String id, Ikon icon, Consumer<NetworkAcl.Id> run) {
+        return Action.of(
+                id,
+                Phrase.of(id),
+                icon,
+                NetworkAcl.Id.class::isInstance,
+                subject -> run.accept((NetworkAcl.Id) subject));
+    }
+
+    /// Registers an action that edits a network, profile or instance, which is chosen later.
+    private void offerOnTarget(String id, Ikon icon, Consumer<NetworkAcl.Id> run) {
+        context.offer(action(id, icon, run).needs(Right.EDIT, _ -> editableKind()));
+    }
+
+    private Entity editableKind() {
+        return Stream.<Entity>of(new Entity.Instance("", ""), new Entity.Profile("", ""))
+                .filter(any -> context.refusal(Right.EDIT, any).isEmpty())
+                .findFirst()
+                .orElse(new Entity.Network("", ""));
     }
 
     private void create() {
-        var project = context.image().definitions().home(context.project(), NetworkAcl.FEATURE);
+        var project = context.home(NetworkAcl.FEATURE);
         ask(
                 new NetworkAcl.Id(project, ""),
                 NetworkAcl.Update.EMPTY,

@@ -2,25 +2,38 @@ package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.control.Button;
+import javafx.scene.control.Tooltip;
 
 /// The registry of all actions, in menu order. Each feature adds its own; only registered actions
 /// are shown. Confined to the FX thread.
 public final class Actions {
+    private static final double DISABLED_OPACITY = 0.4;
+
     private final ObservableList<Action> all = FXCollections.observableArrayList();
     private final ObservableList<Action> view = FXCollections.unmodifiableObservableList(all);
 
     private Consumer<Phrase> hindered = _ -> {};
+
+    private Supplier<ClusterImage> cluster = ClusterImage::nothing;
+
+    /// Disables every action for which the client lacks the right in this cluster.
+    public void checkRightsIn(Supplier<ClusterImage> shown) {
+        cluster = shown;
+    }
 
     /// Sets the listener that shows the reason when a disabled action is invoked.
     public void whenHindered(Consumer<Phrase> listener) {
@@ -34,17 +47,46 @@ public final class Actions {
         if (all.stream().anyMatch(other -> other.id().equals(action.id()))) {
             throw new IllegalArgumentException("Two actions are called " + action.id());
         }
-        all.add(action);
-        owner.atEnd(() -> all.remove(action));
+        var checked =
+                action.unless(entity ->
+                        action.refusal(entity, cluster.get()).or(() -> action.hindrance(entity)));
+        all.add(checked);
+        owner.atEnd(() -> all.remove(checked));
     }
 
     /// Binds a button to an action on [Entity.Console]; hides the button if the action is not
     /// offered at the time of the call.
-    public void offer(Button button, String id) {
+    public void offer(Button button, String id, Messages messages) {
         var console = new Entity.Console();
         var action = offeredFor(console).stream().filter(one -> one.id().equals(id)).findFirst();
         Widgets.show(button, action.isPresent());
+        showHindrance(button, id, console, messages);
         button.setOnAction(_ -> action.ifPresent(one -> perform(one, console)));
+    }
+
+    /// Returns why an action is disabled; empty if it is enabled or not registered.
+    public Optional<Phrase> hindrance(String id, Subject entity) {
+        return all.stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .flatMap(one -> one.hindrance(entity));
+    }
+
+    /// Draws an action's button as disabled while the action is, with the reason as its tooltip. A
+    /// control that JavaFX disables would show no tooltip.
+    public void showHindrance(Button button, String id, Subject entity, Messages messages) {
+        var reason = hindrance(id, entity).map(messages::text);
+        if (!reason.equals(Optional.ofNullable(button.getAccessibleHelp()))) {
+            button.setAccessibleHelp(reason.orElse(null));
+            var usual =
+                    (Optional<?>)
+                            button.getProperties()
+                                    .computeIfAbsent(
+                                            Tooltip.class,
+                                            _ -> Optional.ofNullable(button.getTooltip()));
+            button.setTooltip(reason.map(Tooltip::new).orElse((Tooltip) usual.orElse(null)));
+            button.setOpacity(reason.isPresent() ? DISABLED_OPACITY : 1);
+        }
     }
 
     /// Runs an action on [Entity.Console] if it is currently offered.

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -16,12 +17,13 @@ public final class CertificateActions {
     public static void offer(ClusterContext context, ConnectServices services) {
         context.offer(
                 Action.of(
-                        ClusterStatus.REPLACE_CERTIFICATE,
-                        Phrase.of("certificate.do"),
-                        MaterialDesignC.CERTIFICATE_OUTLINE,
-                        entity ->
-                                entity instanceof Entity.Console
-                                        && context.image().cluster().enabled(),
-                        _ -> context.open(_ -> new CertificateWorkflow(context, services))));
+                                ClusterStatus.REPLACE_CERTIFICATE,
+                                Phrase.of("certificate.do"),
+                                MaterialDesignC.CERTIFICATE_OUTLINE,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().cluster().enabled(),
+                                _ -> context.open(_ -> new CertificateWorkflow(context, services)))
+                        .needs(Right.ADMINISTER));
     }
 }

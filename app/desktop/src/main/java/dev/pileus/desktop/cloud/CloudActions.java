@@ -13,6 +13,7 @@ import dev.pileus.model.cloud.CloudTarget;
 import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.cloud.ServerSearch;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;
@@ -56,13 +57,14 @@ public final class CloudActions {
         var target = CloudTarget.openCluster(context.connection());
         context.offer(
                 Action.of(
-                        "member.nearby",
-                        Phrase.of("cloud.do.add"),
-                        MaterialDesignS.SERVER_PLUS,
-                        entity ->
-                                entity instanceof Entity.Console
-                                        && context.image().cluster().enabled(),
-                        _ -> context.open(close -> workflow(target, close, _ -> {}))));
+                                "member.nearby",
+                                Phrase.of("cloud.do.add"),
+                                MaterialDesignS.SERVER_PLUS,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().cluster().enabled(),
+                                _ -> context.open(close -> workflow(target, close, _ -> {})))
+                        .needs(Right.ADMINISTER));
     }
 
     private CloudWorkflow workflow(CloudTarget target, Runnable close, Consumer<Target> opener) {

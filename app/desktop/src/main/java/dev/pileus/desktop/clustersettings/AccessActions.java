@@ -8,6 +8,7 @@ import dev.pileus.model.access.ClientScope;
 import dev.pileus.model.access.OpenToken;
 import dev.pileus.model.access.TrustedClient;
 import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -42,7 +43,7 @@ final class AccessActions {
                                 MaterialDesignK.KEY_PLUS,
                                 Entity.Console.class::isInstance,
                                 _ -> issue())
-                        .unless(_ -> forbidden()));
+                        .needs(Right.CREATE, _ -> new Entity.Certificate("")));
         context.offer(onClient(RESTRICT, MaterialDesignA.ACCOUNT_LOCK_OUTLINE, this::restrict));
         context.offer(
                 onClient(REVOKE, MaterialDesignA.ACCOUNT_REMOVE_OUTLINE, this::revoke)
@@ -65,17 +66,7 @@ final class AccessActions {
                         entity -> client(entity).isPresent(),
                         entity -> client(entity).ifPresent(run))
                 .unless(entity ->
-                        forbidden()
-                                .or(() ->
-                                        client(entity)
-                                                .flatMap(TrustedClient::refusal)
-                                                .map(Remark::sentences)));
-    }
-
-    private Optional<Phrase> forbidden() {
-        return context.image().isRestricted()
-                ? Optional.of(Phrase.of("plan.forbidden"))
-                : Optional.empty();
+                        client(entity).flatMap(TrustedClient::refusal).map(Remark::sentences));
     }
 
     private Optional<TrustedClient> client(Subject entity) {

@@ -62,7 +62,11 @@ final class AccessPage {
         issue.setMinWidth(Region.USE_PREF_SIZE);
         var heading = Widgets.uncut(messages.text("access.clients"), "settings-heading");
         Widgets.stretch(heading);
-        var head = Widgets.row(12, heading, issue);
+        var head =
+                Widgets.row(
+                        12,
+                        heading,
+                        context.guarded(issue, AccessActions.ISSUE, new Entity.Console()));
         return form.add(head)
                 .changing(
                         "access-clients",
@@ -122,14 +126,20 @@ final class AccessPage {
                 client.name(),
                 name,
                 client.rights(),
-                Widgets.link(
-                        "access-restrict-" + id,
-                        messages.text(AccessActions.RESTRICT),
-                        () -> actions.run(AccessActions.RESTRICT, entity)),
-                Widgets.link(
-                        "access-revoke-" + id,
-                        messages.text(AccessActions.REVOKE),
-                        () -> actions.run(AccessActions.REVOKE, entity)));
+                context.guarded(
+                        Widgets.link(
+                                "access-restrict-" + id,
+                                messages.text(AccessActions.RESTRICT),
+                                () -> actions.run(AccessActions.RESTRICT, entity)),
+                        AccessActions.RESTRICT,
+                        entity),
+                context.guarded(
+                        Widgets.link(
+                                "access-revoke-" + id,
+                                messages.text(AccessActions.REVOKE),
+                                () -> actions.run(AccessActions.REVOKE, entity)),
+                        AccessActions.REVOKE,
+                        entity));
     }
 
     private Node token(TokenRow token) {

@@ -16,6 +16,7 @@ import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.internal.ReviewedPlans;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -112,6 +113,11 @@ public final class ConfigEditor implements Content {
     /// for other clusters.
     Optional<Phrase> question() {
         return context.plans().productionQuestion();
+    }
+
+    /// Returns why the client may not save; follows changes of its rights.
+    ObservableValue<Optional<Phrase>> refusal() {
+        return context.cluster().image().map(_ -> context.refusal(Right.EDIT, entity));
     }
 
     /// Validates the YAML text and stores it in the draft; runs on every edit.

@@ -115,6 +115,7 @@ final class ConfigPage {
         VBox.setVgrow(versions, Priority.ALWAYS);
         VBox.setVgrow(other.getChildren().getLast(), Priority.ALWAYS);
         lifetime.follow(editor.state(), this::show);
+        lifetime.follow(editor.refusal(), _ -> show(editor.state().getValue()));
         return page;
     }
 
@@ -126,12 +127,16 @@ final class ConfigPage {
         volatileKeys.setSelected(draft.showsVolatile());
         volatileKeys.setDisable(draft.isChanged());
         Widgets.show(volatileKeys, draft.volatileCount() > 0);
-        remark.setText(messages.text(state.remark()));
+        var refusal = editor.refusal().getValue();
+        remark.setText(messages.text(refusal.filter(_ -> !state.isFault()).orElse(state.remark())));
         remark.getStyleClass().setAll("label", state.isFault() ? "config-fault" : "quiet-text");
         var question = editor.question().filter(_ -> state.canApply());
         agreement.setText(question.map(messages::text).orElse(""));
         Widgets.show(agreement, question.isPresent());
-        apply.setDisable(!state.canApply() || (question.isPresent() && !agreement.isSelected()));
+        apply.setDisable(
+                refusal.isPresent()
+                        || !state.canApply()
+                        || (question.isPresent() && !agreement.isSelected()));
         reload.setDisable(state.sending());
     }
 

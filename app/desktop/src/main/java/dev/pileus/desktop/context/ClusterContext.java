@@ -15,15 +15,19 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.event.ActionEvent;
+import javafx.scene.control.Button;
 
 /// The services shared by the features of a connected cluster. Confined to the FX thread.
 ///
@@ -88,6 +92,35 @@ public record ClusterContext(
     /// Registers an action until the connection ends.
     public void offer(Action action) {
         shell.actions().add(action, lifetime);
+    }
+
+    /// Makes a button share an action's hindrance: it then looks disabled and only tells the
+    /// reason.
+    public Button guarded(Button button, String action, Subject entity) {
+        var actions = shell.actions();
+        Runnable update =
+                () -> actions.showHindrance(button, action, entity, shell.messages().get());
+        // Observes the cluster only while the button is in a scene, so that rows can be collected.
+        var _ = button.sceneProperty().flatMap(_ -> cluster.image()).subscribe(_ -> update.run());
+        button.addEventFilter(
+                ActionEvent.ACTION,
+                press ->
+                        actions.hindrance(action, entity)
+                                .ifPresent(reason -> {
+                                    press.consume();
+                                    shell.tell(Tone.CAUTION, reason);
+                                }));
+        return button;
+    }
+
+    /// Returns why the client lacks a right; empty if it has the right or if that is unknown.
+    public Optional<Phrase> refusal(Right right, Subject entity) {
+        return right.refusal(entity, image()).map(Remark::headline);
+    }
+
+    /// Returns the project that owns new resources of a feature, such as `features.images`.
+    public String home(String feature) {
+        return image().definitions().home(project(), feature);
     }
 
     /// Returns why actions on custom volumes are disabled while a plan is changing them: a copy or

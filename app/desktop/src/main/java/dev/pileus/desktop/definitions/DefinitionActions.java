@@ -17,6 +17,7 @@ import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -53,18 +55,35 @@ public final class DefinitionActions {
     /// Registers the actions on pools, networks, images, profiles and projects, until the
     /// connection ends.
     public void offer() {
-        create("pool.create", "pool", () -> define(Kind.POOL, Optional.empty()));
-        create("network.create", "network", () -> define(Kind.NETWORK, Optional.empty()));
-        create("image.import", "image", this::importImage);
-        create("profile.create", "profile", () -> create(false));
-        create("project.create", "projects", () -> create(true));
+        create(
+                "pool.create",
+                "pool",
+                () -> new Entity.StoragePool(""),
+                () -> define(Kind.POOL, Optional.empty()));
+        create(
+                "network.create",
+                "network",
+                () -> new Entity.Network(context.home("features.networks"), ""),
+                () -> define(Kind.NETWORK, Optional.empty()));
+        create(
+                "image.import",
+                "image",
+                () -> new Entity.Image(context.home("features.images"), ""),
+                this::importImage);
+        create(
+                "profile.create",
+                "profile",
+                () -> new Entity.Profile(context.home("features.profiles"), ""),
+                () -> create(false));
+        create("project.create", "projects", () -> new Entity.Project(""), () -> create(true));
         context.offer(
                 Action.of(
-                        "definition.finish",
-                        Phrase.of("definitions.do.finish"),
-                        MaterialDesignP.PLAY,
-                        this::isUnfinished,
-                        this::finish));
+                                "definition.finish",
+                                Phrase.of("definitions.do.finish"),
+                                MaterialDesignP.PLAY,
+                                this::isUnfinished,
+                                this::finish)
+                        .needs(Right.CREATE));
         // Gives pool deletion its own title: next to the pool's volume list, "Delete" would seem to
         // mean the volumes.
         offerDeletion(
@@ -95,13 +114,14 @@ public final class DefinitionActions {
         var word = removes ? "remove" : "add";
         context.offer(
                 Action.of(
-                        "alias." + word,
-                        Phrase.of("definitions.do.alias." + word),
-                        MaterialDesignT.TAG_OUTLINE,
-                        entity ->
-                                entity instanceof Entity.Image image
-                                        && !(removes && aliases(image).isEmpty()),
-                        entity -> askAlias((Entity.Image) entity, removes)));
+                                "alias." + word,
+                                Phrase.of("definitions.do.alias." + word),
+                                MaterialDesignT.TAG_OUTLINE,
+                                entity ->
+                                        entity instanceof Entity.Image image
+                                                && !(removes && aliases(image).isEmpty()),
+                                entity -> askAlias((Entity.Image) entity, removes))
+                        .needs(removes ? Right.REMOVE_ALIAS : Right.ADD_ALIAS));
     }
 
     private List<String> aliases(Entity.Image image) {
@@ -136,14 +156,17 @@ public final class DefinitionActions {
                                 edit));
     }
 
-    private void create(String id, String word, Runnable run) {
+    private void create(String id, String word, Supplier<Subject> created, Runnable run) {
         context.offer(
                 Action.of(
-                        id,
-                        Phrase.of("definitions.do." + word),
-                        MaterialDesignP.PLUS,
-                        entity -> entity instanceof Entity.Console && context.image().isRead(),
-                        _ -> run.run()));
+                                id,
+                                Phrase.of("definitions.do." + word),
+                                MaterialDesignP.PLUS,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().isRead(),
+                                _ -> run.run())
+                        .needs(Right.CREATE, _ -> created.get()));
     }
 
     private ClusterDefinitions definitions() {
@@ -194,10 +217,7 @@ public final class DefinitionActions {
                                                 kind,
                                                 begun,
                                                 known,
-                                                definitions()
-                                                        .home(
-                                                                context.project(),
-                                                                "features.networks"),
+                                                context.home("features.networks"),
                                                 context.image(),
                                                 context.server(),
                                                 context.tasks(),
@@ -236,7 +256,7 @@ public final class DefinitionActions {
                 done ->
                         new ImageWorkflow(
                                 context.image(),
-                                definitions().home(context.project(), "features.images"),
+                                context.home("features.images"),
                                 others,
                                 connector,
                                 context.tasks(),
@@ -257,7 +277,7 @@ public final class DefinitionActions {
                         new ProfileOrProjectWorkflow(
                                 project,
                                 context.image(),
-                                definitions().home(context.project(), "features.profiles"),
+                                context.home("features.profiles"),
                                 context.tasks(),
                                 done),
                 this::run);

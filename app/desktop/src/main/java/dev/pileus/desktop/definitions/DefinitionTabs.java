@@ -249,7 +249,7 @@ public final class DefinitionTabs {
                         alias -> alias(image, alias.name(), messages),
                         messages.text("definitions.aliases.none"),
                         shown);
-        return DetailPage.of(new HBox(8, name, add), aliases);
+        return DetailPage.of(new HBox(8, name, context.guarded(add, "alias.add", image)), aliases);
     }
 
     private Node alias(Entity.Image image, String alias, Messages messages) {
@@ -259,6 +259,6 @@ public final class DefinitionTabs {
                         "alias-remove-" + alias,
                         messages.text("definitions.alias.remove.run"),
                         () -> context.plans().run(new ImageChange.RemoveAlias(image, alias)));
-        return DetailPage.row(name, remove);
+        return DetailPage.row(name, context.guarded(remove, "alias.remove", image));
     }
 }

@@ -10,6 +10,7 @@ import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
@@ -82,7 +83,9 @@ final class VolumeSelection {
     void handleKey(KeyEvent key) {
         if (context.shell().look().workstation().deletes(key) && !ticked.isEmpty()) {
             key.consume();
-            context.shell().perform(action(Kind.DELETE), CONSOLE);
+            registered()
+                    .filter(Action::danger)
+                    .forEach(one -> context.shell().perform(one, CONSOLE));
         }
     }
 
@@ -94,7 +97,7 @@ final class VolumeSelection {
 
         shown.follow(ticked, () -> menu.setDisable(ticked.isEmpty()));
         menu.setOnShowing(_ -> {
-            var offered = actions.stream().filter(one -> one.offered().test(CONSOLE)).toList();
+            var offered = registered().filter(one -> one.offered().test(CONSOLE)).toList();
             menu.getItems().setAll(ActionMenu.items(offered, CONSOLE, messages));
         });
         return menu;
@@ -106,6 +109,12 @@ final class VolumeSelection {
         ticked.retainAll(new HashSet<>(now));
     }
 
+    /// Returns the bulk actions from the registry, which adds the check of rights.
+    private Stream<Action> registered() {
+        return context.shell().actions().all().stream()
+                .filter(one -> one.id().startsWith("volumes."));
+    }
+
     private Action action(Kind kind) {
         var action =
                 Action.of(
@@ -114,6 +123,7 @@ final class VolumeSelection {
                                 MaterialDesignD.DATABASE_OUTLINE,
                                 entity -> entity.equals(CONSOLE) && isPossible(kind),
                                 _ -> ask(kind))
+                        .needs(Right.of(kind), _ -> subject())
                         .unless(_ -> context.whyVolumesAreBusy(subject()));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }

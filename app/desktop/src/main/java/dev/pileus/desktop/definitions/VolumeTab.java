@@ -20,6 +20,7 @@ import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.history.History;
 import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -56,11 +57,21 @@ final class VolumeTab {
     void offer() {
         context.offer(
                 Action.of(
-                        "volume.create",
-                        Phrase.of("definitions.volume.new"),
-                        MaterialDesignD.DATABASE_PLUS_OUTLINE,
-                        entity -> entity instanceof Entity.StoragePool pool && isCreated(pool),
-                        this::create));
+                                "volume.create",
+                                Phrase.of("definitions.volume.new"),
+                                MaterialDesignD.DATABASE_PLUS_OUTLINE,
+                                entity ->
+                                        entity instanceof Entity.StoragePool pool
+                                                && isCreated(pool),
+                                this::create)
+                        .needs(
+                                Right.CREATE,
+                                pool ->
+                                        new Entity.Volume(
+                                                pool.name(),
+                                                context.home("features.storage.volumes"),
+                                                "",
+                                                "")));
         Arrays.stream(Kind.values())
                 .filter(kind -> kind != Kind.CREATE)
                 .map(this::action)
@@ -87,6 +98,7 @@ final class VolumeTab {
     }
 
     private Action action(Kind kind) {
+        boolean attaches = kind == Kind.ATTACH || kind == Kind.DETACH;
         var action =
                 Action.of(
                                 "volume." + kind.word(),
@@ -103,6 +115,9 @@ final class VolumeTab {
                                                                 context.image()))
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
+                        .needs(
+                                attaches ? Right.EDIT : Right.of(kind),
+                                volume -> attaches ? new Entity.Instance("", "") : volume)
                         .unless(context::whyVolumesAreBusy);
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
@@ -157,7 +172,7 @@ final class VolumeTab {
                                 importing,
                                 image.capabilities().storesBackups()
                                         && ImportPlan.pools(image, true).contains(pool.name())));
-        var page = DetailPage.of(bar, list, importing);
+        var page = DetailPage.of(bar, list, context.guarded(importing, "volume.import", pool));
         page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);
         return page;
     }

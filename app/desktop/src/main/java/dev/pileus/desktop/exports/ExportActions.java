@@ -7,6 +7,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
@@ -26,14 +27,17 @@ public record ExportActions(
     public void offer() {
         context.offer(
                 Action.of(
-                        "instance.export",
-                        Phrase.of("exports.do.export"),
-                        MaterialDesignE.EXPORT,
-                        entity -> canExport() && instance(entity).isPresent(),
-                        entity ->
-                                export(
-                                        (Entity.Instance) entity,
-                                        instance(entity).filter(Instance::isUp).isPresent())));
+                                "instance.export",
+                                Phrase.of("exports.do.export"),
+                                MaterialDesignE.EXPORT,
+                                entity -> canExport() && instance(entity).isPresent(),
+                                entity ->
+                                        export(
+                                                (Entity.Instance) entity,
+                                                instance(entity)
+                                                        .filter(Instance::isUp)
+                                                        .isPresent()))
+                        .needs(Right.BACKUPS));
         context.offer(
                 Action.of(
                                 "volume.export",
@@ -46,14 +50,16 @@ public record ExportActions(
                                                 volumes.apply(entity)
                                                         .filter(one -> !one.usedBy().isEmpty())
                                                         .isPresent()))
+                        .needs(Right.BACKUPS)
                         .unless(context::whyVolumesAreBusy));
         context.offer(
                 Action.of(
-                        "instance.import",
-                        Phrase.of("exports.do.importInstance"),
-                        MaterialDesignI.IMPORT,
-                        entity -> canExport() && entity instanceof Entity.Console,
-                        _ -> importInto(Optional.empty(), context.project())));
+                                "instance.import",
+                                Phrase.of("exports.do.importInstance"),
+                                MaterialDesignI.IMPORT,
+                                entity -> canExport() && entity instanceof Entity.Console,
+                                _ -> importInto(Optional.empty(), context.project()))
+                        .needs(Right.CREATE, _ -> new Entity.Instance("", "")));
         context.offer(
                 Action.of(
                                 "volume.import",
@@ -72,6 +78,14 @@ public record ExportActions(
                                                         .home(
                                                                 context.project(),
                                                                 "features.storage.volumes")))
+                        .needs(
+                                Right.CREATE,
+                                pool ->
+                                        new Entity.Volume(
+                                                pool.name(),
+                                                context.home("features.storage.volumes"),
+                                                "",
+                                                ""))
                         .in(Action.Section.NONE));
     }
 

@@ -8,6 +8,7 @@ import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.join.NewCluster;
 import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
@@ -36,11 +37,12 @@ public final class FormationActions {
     public void offer() {
         context.offer(
                 Action.of(
-                        "cluster.form",
-                        Phrase.of("formation.do"),
-                        MaterialDesignG.GRAPH,
-                        entity -> entity instanceof Entity.Console && standsAlone(),
-                        _ -> begin()));
+                                "cluster.form",
+                                Phrase.of("formation.do"),
+                                MaterialDesignG.GRAPH,
+                                entity -> entity instanceof Entity.Console && standsAlone(),
+                                _ -> begin())
+                        .needs(Right.ADMINISTER));
     }
 
     private boolean standsAlone() {

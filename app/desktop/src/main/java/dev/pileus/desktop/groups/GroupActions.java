@@ -5,6 +5,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.request.GroupRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -25,13 +26,14 @@ public final class GroupActions {
     public void offer() {
         context.offer(
                 Action.of(
-                        "group.create",
-                        Phrase.of("groups.do.create"),
-                        MaterialDesignP.PLUS,
-                        entity ->
-                                entity instanceof Entity.Console
-                                        && context.image().cluster().enabled(),
-                        _ -> open(Optional.empty())));
+                                "group.create",
+                                Phrase.of("groups.do.create"),
+                                MaterialDesignP.PLUS,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().cluster().enabled(),
+                                _ -> open(Optional.empty()))
+                        .needs(Right.ADMINISTER));
         context.offer(
                 Action.of(
                                 "group.edit",

@@ -12,6 +12,7 @@ import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
@@ -41,18 +42,22 @@ public final class InstanceActions {
     public void offer() {
         context.offer(
                 Action.of(
-                        "instance.create",
-                        Phrase.of("instances.do.create"),
-                        MaterialDesignP.PLUS,
-                        entity -> entity instanceof Entity.Console && context.image().isRead(),
-                        _ -> create(Optional.empty(), Optional.empty())));
+                                "instance.create",
+                                Phrase.of("instances.do.create"),
+                                MaterialDesignP.PLUS,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().isRead(),
+                                _ -> create(Optional.empty(), Optional.empty()))
+                        .needs(Right.CREATE, _ -> new Entity.Instance("", "")));
         context.offer(
                 Action.of(
-                        "image.launch",
-                        Phrase.of("instances.do.launch"),
-                        MaterialDesignP.PLAY,
-                        entity -> entity instanceof Entity.Image,
-                        entity -> create(Optional.empty(), imageOf(entity))));
+                                "image.launch",
+                                Phrase.of("instances.do.launch"),
+                                MaterialDesignP.PLAY,
+                                entity -> entity instanceof Entity.Image,
+                                entity -> create(Optional.empty(), imageOf(entity)))
+                        .needs(Right.CREATE, _ -> new Entity.Instance("", "")));
         power(Power.START, MaterialDesignP.PLAY);
         power(Power.STOP, MaterialDesignS.STOP);
         power(Power.RESTART, MaterialDesignR.RESTART);
@@ -60,11 +65,12 @@ public final class InstanceActions {
         power(Power.UNFREEZE, MaterialDesignP.PLAY_PAUSE);
         context.offer(
                 Action.of(
-                        "instance.snapshot",
-                        Phrase.of("instances.do.snapshot"),
-                        MaterialDesignC.CAMERA_OUTLINE,
-                        entity -> !instances(entity).isEmpty(),
-                        this::takeSnapshots));
+                                "instance.snapshot",
+                                Phrase.of("instances.do.snapshot"),
+                                MaterialDesignC.CAMERA_OUTLINE,
+                                entity -> !instances(entity).isEmpty(),
+                                this::takeSnapshots)
+                        .needs(Right.SNAPSHOTS));
         context.offer(
                 one(
                                 "instance.revert",
@@ -78,13 +84,15 @@ public final class InstanceActions {
                                 "forget",
                                 MaterialDesignC.CAMERA_OFF_OUTLINE,
                                 instance -> readSnapshots(InstanceEdit.Kind.FORGET, instance))
+                        .needs(Right.SNAPSHOTS)
                         .in(Action.Section.NONE));
         context.offer(
                 one(
-                        "instance.copy",
-                        "copy",
-                        MaterialDesignC.CONTENT_COPY,
-                        instance -> create(Optional.of(instance), Optional.empty())));
+                                "instance.copy",
+                                "copy",
+                                MaterialDesignC.CONTENT_COPY,
+                                instance -> create(Optional.of(instance), Optional.empty()))
+                        .needs(Right.CREATE, _ -> new Entity.Instance("", "")));
         context.offer(
                 one("instance.rename", "rename", MaterialDesignR.RENAME_BOX, this::rename)
                         .on("F2")
@@ -122,6 +130,7 @@ public final class InstanceActions {
                                 icon,
                                 entity -> instances(entity).stream().anyMatch(power::suits),
                                 entity -> change(power, entity))
+                        .needs(Right.POWER)
                         .in(Action.Section.POWER));
     }
 

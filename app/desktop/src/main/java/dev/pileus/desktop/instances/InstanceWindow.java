@@ -10,6 +10,7 @@ import dev.pileus.desktop.shell.WindowPlace;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
@@ -64,6 +65,14 @@ public final class InstanceWindow {
         FILES,
         LOG;
 
+        private Right right() {
+            return switch (this) {
+                case TERMINAL -> Right.EXEC;
+                case FILES -> Right.FILES;
+                case LOG -> Right.NONE;
+            };
+        }
+
         private String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -90,6 +99,7 @@ public final class InstanceWindow {
                                 icon,
                                 offered,
                                 entity -> instance(entity).ifPresent(one -> open(page, one)))
+                        .needs(page.right())
                         .in(Action.Section.OPEN));
     }
 

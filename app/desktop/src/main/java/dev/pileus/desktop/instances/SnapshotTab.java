@@ -106,10 +106,13 @@ public final class SnapshotTab {
             InstanceSnapshot snapshot,
             InstanceEdit.Kind kind,
             Messages messages) {
-        return Widgets.link(
-                kind.name().toLowerCase(Locale.ROOT) + "-" + snapshot.name(),
-                messages.text(kind.key() + "run"),
-                () -> context.plans().propose(request(kind, instance, snapshot.name())));
+        return context.guarded(
+                Widgets.link(
+                        kind.name().toLowerCase(Locale.ROOT) + "-" + snapshot.name(),
+                        messages.text(kind.key() + "run"),
+                        () -> context.plans().propose(request(kind, instance, snapshot.name()))),
+                kind == InstanceEdit.Kind.REVERT ? "instance.revert" : "instance.forget",
+                new Entity.Instance(instance.project(), instance.name()));
     }
 
     /// Returns the request that restores an instance snapshot if `kind` is `REVERT`, and otherwise

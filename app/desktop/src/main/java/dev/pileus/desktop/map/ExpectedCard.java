@@ -36,7 +36,7 @@ final class ExpectedCard extends VBox {
         var offers = actions.offeredFor(entity);
         offered = offers.stream().map(Action::id).toList();
         for (var action : offers) {
-            buttons.getChildren().add(button(action, entity, messages));
+            buttons.getChildren().add(button(actions, action, entity, messages));
         }
         var gap = new Region();
         VBox.setVgrow(gap, Priority.ALWAYS);
@@ -56,14 +56,15 @@ final class ExpectedCard extends VBox {
                 && card.offered.equals(offered);
     }
 
-    private static Node button(Action action, Entity entity, Messages messages) {
+    private static Node button(Actions actions, Action action, Entity entity, Messages messages) {
         var button = new Button(messages.text(action.title()));
         button.setId("do-" + action.id().replace('.', '-'));
         button.setMinWidth(Button.USE_PREF_SIZE);
         if (action.danger()) {
             button.getStyleClass().add("dangerous");
         }
-        button.setOnAction(_ -> action.run().accept(entity));
+        button.setOnAction(_ -> actions.perform(action, entity));
+        actions.showHindrance(button, action.id(), entity, messages);
         return button;
     }
 }

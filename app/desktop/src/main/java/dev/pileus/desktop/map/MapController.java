@@ -235,9 +235,9 @@ public final class MapController {
     }
 
     private void offerToGrow() {
-        menu.offer(add, MapMenu.ADD);
-        menu.offer(form, "cluster.form");
-        menu.offer(maintain, MapMenu.MAINTAIN);
+        menu.offer(add, MapMenu.ADD, messages);
+        menu.offer(form, "cluster.form", messages);
+        menu.offer(maintain, MapMenu.MAINTAIN, messages);
         if (past.isPresent()) {
             for (var button : List.of(add, form, maintain)) {
                 Widgets.show(button, false);

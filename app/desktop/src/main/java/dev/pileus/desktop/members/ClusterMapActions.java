@@ -8,14 +8,17 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Turns selection and drag and drop on the cluster map into actions on members and instances.
@@ -68,7 +71,9 @@ public final class ClusterMapActions implements MapActions {
 
     @Override
     public void addMember(String failureDomain) {
-        joins.add(failureDomain);
+        refusal(new Entity.ExpectedMember(""))
+                .ifPresentOrElse(
+                        reason -> shell.tell(Tone.CAUTION, reason), () -> joins.add(failureDomain));
     }
 
     @Override
@@ -78,6 +83,10 @@ public final class ClusterMapActions implements MapActions {
 
     @Override
     public DragForecast forecast(Entity dragged, DropTarget target) {
+        var refusal = refusal(dragged);
+        if (refusal.isPresent()) {
+            return new DragForecast(messages().text(refusal.get()), "", Tone.DANGER, Map.of());
+        }
         return switch (dragged) {
             case Entity.Member(var member) -> forecast(member, target);
             case Entity.Instance instance when target instanceof DropTarget.OtherMember other ->
@@ -94,6 +103,7 @@ public final class ClusterMapActions implements MapActions {
         boolean evacuates =
                 target instanceof DropTarget.Maintenance || target instanceof DropTarget.Bin;
         if (evacuates
+                && refusal(dragged).isEmpty()
                 && dragged instanceof Entity.Member(var member)
                 && ScriptletSetup.saved(cluster.image().get()).isSet()) {
             receiver.accept(said(Phrase.of("plan.computing")));
@@ -159,6 +169,11 @@ public final class ClusterMapActions implements MapActions {
 
     @Override
     public void drop(Entity dragged, DropTarget target) {
+        var refusal = refusal(dragged);
+        if (refusal.isPresent()) {
+            shell.tell(Tone.CAUTION, refusal.get());
+            return;
+        }
         switch (dragged) {
             case Entity.Member(var member) -> drop(member, target);
             case Entity.Instance instance when target instanceof DropTarget.OtherMember other ->
@@ -207,6 +222,10 @@ public final class ClusterMapActions implements MapActions {
                         .member(member)
                         .filter(one -> one.member().failureDomain().equals(lane.name()))
                         .isEmpty();
+    }
+
+    private Optional<Phrase> refusal(Entity changed) {
+        return Right.EDIT.refusal(changed, cluster.image().get()).map(Remark::headline);
     }
 
     private boolean rests(String member) {

@@ -7,6 +7,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -74,7 +75,7 @@ public final class MemberActions {
                                 entity -> !named(entity).isEmpty(),
                                 entity -> changes.edit(named(entity)))
                         .on("F2")
-                        .unless(entity -> conflict(entity).or(this::restriction)),
+                        .unless(this::conflict),
                 lifetime);
         actions.add(
                 Action.of(
@@ -84,16 +85,16 @@ public final class MemberActions {
                                 members(_ -> true),
                                 entity -> changes.remove(entity.name()))
                         .on("Delete")
-                        .unless(_ -> restriction())
                         .dangerous(),
                 lifetime);
         actions.add(
                 Action.of(
-                        "member.rescue",
-                        Phrase.of("members.do.rescue"),
-                        MaterialDesignL.LIFEBUOY,
-                        entity -> !rescuable(entity).isEmpty(),
-                        entity -> changes.move(rescuable(entity))),
+                                "member.rescue",
+                                Phrase.of("members.do.rescue"),
+                                MaterialDesignL.LIFEBUOY,
+                                entity -> !rescuable(entity).isEmpty(),
+                                entity -> changes.move(rescuable(entity)))
+                        .needs(Right.EDIT, member -> selection(rescuable(member))),
                 lifetime);
         actions.add(
                 Action.of(
@@ -108,22 +109,22 @@ public final class MemberActions {
                 lifetime);
         actions.add(
                 Action.of(
-                        "member.startAgain",
-                        Phrase.of("plan.do.startAgain"),
-                        MaterialDesignP.PLAY,
-                        entity -> !stopped(entity).isEmpty(),
-                        entity -> changes.startAgain(stopped(entity))),
+                                "member.startAgain",
+                                Phrase.of("plan.do.startAgain"),
+                                MaterialDesignP.PLAY,
+                                entity -> !stopped(entity).isEmpty(),
+                                entity -> changes.startAgain(stopped(entity)))
+                        .needs(Right.POWER, member -> selection(stopped(member))),
                 lifetime);
     }
 
     /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
-    /// answer, or this client is restricted.
+    /// answer.
     private Optional<Phrase> silence(Subject entity) {
 
         return member(entity)
                 .filter(MemberImage::isSilent)
-                .map(member -> Phrase.of("plan.obstacle.offline", member.name()))
-                .or(this::restriction);
+                .map(member -> Phrase.of("plan.obstacle.offline", member.name()));
     }
 
     /// Returns the rolling maintenance or the repair that forbids changing a selected member.
@@ -135,10 +136,11 @@ public final class MemberActions {
                 .findFirst();
     }
 
-    private Optional<Phrase> restriction() {
-        return cluster.image().get().isRestricted()
-                ? Optional.of(Phrase.of("plan.obstacle.restricted"))
-                : Optional.empty();
+    private static Subject selection(List<InstanceKey> instances) {
+        return new Entity.Several(
+                instances.stream()
+                        .<Entity>map(key -> new Entity.Instance(key.project(), key.name()))
+                        .toList());
     }
 
     private List<InstanceKey> rescuable(Subject entity) {

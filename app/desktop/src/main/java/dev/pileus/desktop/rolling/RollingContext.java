@@ -3,8 +3,11 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -41,7 +44,7 @@ record RollingContext(
             return Optional.of(Phrase.of("rolling.standalone"));
         }
         if (now.isRestricted()) {
-            return Optional.of(Phrase.of("plan.obstacle.restricted"));
+            return Right.ADMINISTER.refusal(new Entity.Console(), now).map(Remark::headline);
         }
         return now.members().isEmpty()
                 ? Optional.of(Phrase.of("rolling.unread"))

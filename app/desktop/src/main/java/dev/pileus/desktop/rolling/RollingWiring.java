@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.store.ClusterImage;
@@ -50,6 +51,7 @@ public final class RollingWiring implements AutoCloseable {
                                         MaterialDesignU.UPDATE,
                                         this::isOffered,
                                         this::start)
+                                .needs(Right.ADMINISTER)
                                 .unless(_ -> context.hindrance()),
                         context.lifetime());
         shell.unfinished()

@@ -23,10 +23,16 @@ public record ScheduleSummary(ClusterContext context, Entity.Instance instance) 
                 context.cluster().image().map(image -> ScheduleActions.settings(instance, image));
         var form = new Form(messages, shown);
         var edit =
-                Widgets.button(
-                        "schedule-edit",
-                        messages.text("schedule.edit"),
-                        () -> context.shell().actions().run(ScheduleActions.OF_INSTANCE, instance));
+                context.guarded(
+                        Widgets.button(
+                                "schedule-edit",
+                                messages.text("schedule.edit"),
+                                () ->
+                                        context.shell()
+                                                .actions()
+                                                .run(ScheduleActions.OF_INSTANCE, instance)),
+                        ScheduleActions.OF_INSTANCE,
+                        instance);
         form.node().getStylesheets().add(Widgets.styleSheet("/css/wizard.css"));
         return form.section(Phrase.of("schedule.heading"))
                 .note(

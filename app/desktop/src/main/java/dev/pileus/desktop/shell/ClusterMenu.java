@@ -56,7 +56,7 @@ final class ClusterMenu {
         }
         for (var way : ways) {
             var item = new MenuItem(null, line(Icons.of(way.icon()), label(way.title())));
-            item.setOnAction(_ -> way.run().accept(new Entity.Console()));
+            item.setOnAction(_ -> shell.perform(way, new Entity.Console()));
             menu.getItems().add(item);
         }
         return menu;

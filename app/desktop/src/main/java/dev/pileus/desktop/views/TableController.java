@@ -142,8 +142,9 @@ final class TableController<T> {
                         .toList());
         rows.mark(shell.selection().entity().get());
         describe(image);
-        listing.adding().ifPresent(action -> shell.actions().offer(add, action));
-        listing.importing().ifPresent(action -> shell.actions().offer(importButton, action));
+        listing.adding().ifPresent(action -> shell.actions().offer(add, action, messages));
+        listing.importing()
+                .ifPresent(action -> shell.actions().offer(importButton, action, messages));
     }
 
     /// Returns whether an entity is in the selected project, or is a network, image or profile that

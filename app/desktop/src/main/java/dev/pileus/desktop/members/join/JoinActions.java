@@ -10,6 +10,7 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
 import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -51,21 +52,26 @@ public final class JoinActions {
                                         entity instanceof Entity.Console
                                                 && context.image().cluster().enabled(),
                                 _ -> add(emptiestDomain(context.image())))
+                        .needs(Right.ADMINISTER)
                         .onCharacter("+"));
         context.offer(
                 Action.of(
-                        "expected.copy",
-                        Phrase.of("join.copyToken"),
-                        MaterialDesignC.CONTENT_COPY,
-                        entity -> expected(entity).flatMap(ExpectedMember::token).isPresent(),
-                        this::copyToken));
+                                "expected.copy",
+                                Phrase.of("join.copyToken"),
+                                MaterialDesignC.CONTENT_COPY,
+                                entity ->
+                                        expected(entity).flatMap(ExpectedMember::token).isPresent(),
+                                this::copyToken)
+                        .needs(Right.NONE));
         context.offer(
                 Action.of(
-                        "expected.steps",
-                        Phrase.of("join.do.steps"),
-                        MaterialDesignF.FORMAT_LIST_CHECKS,
-                        entity -> expected(entity).flatMap(ExpectedMember::token).isPresent(),
-                        this::showSteps));
+                                "expected.steps",
+                                Phrase.of("join.do.steps"),
+                                MaterialDesignF.FORMAT_LIST_CHECKS,
+                                entity ->
+                                        expected(entity).flatMap(ExpectedMember::token).isPresent(),
+                                this::showSteps)
+                        .needs(Right.NONE));
         context.offer(
                 Action.of(
                                 "expected.revoke",
