@@ -78,7 +78,7 @@ public record Command(
         }
     }
 
-    private ProcessBuilder builder() {
+    ProcessBuilder builder() {
         var program =
                 ProgramPaths.find(words.getFirst()).map(Path::toString).orElse(words.getFirst());
         var builder = new ProcessBuilder(new ArrayList<>(words));

@@ -11,8 +11,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 
-/// A command that runs on a [BareHost] while the test goes on. Its input and output are pipes, not
-/// a terminal. Each wait fails with the output so far after five minutes.
+/// A command that runs while the test goes on. Its input and output are pipes, not a terminal. Each
+/// wait fails with the output so far after five minutes.
 public final class RunningCommand implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -24,6 +24,15 @@ public final class RunningCommand implements AutoCloseable {
     RunningCommand(Process process) {
         this.process = process;
         this.reader = Thread.ofPlatform().daemon().start(this::capture);
+    }
+
+    /// Starts a command on this machine.
+    public static RunningCommand start(Command command) {
+        try {
+            return new RunningCommand(command.builder().redirectErrorStream(true).start());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Returns standard output and standard error so far.
