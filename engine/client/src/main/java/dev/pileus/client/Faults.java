@@ -5,6 +5,7 @@ import dev.pileus.client.Failure.Unreachable.Reason;
 import dev.pileus.client.internal.route.SshException;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.client.login.internal.OidcException;
 import dev.pileus.trust.UntrustedCertificateException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -25,6 +26,10 @@ final class Faults {
     private Faults() {}
 
     static Failure explain(IOException fault, Endpoint endpoint, CallProgress progress) {
+        var login = cause(fault, OidcException.class);
+        if (login.isPresent()) {
+            return new Failure.NotTrusted(login.get().getMessage());
+        }
         var refusal = cause(fault, UntrustedCertificateException.class);
         if (refusal.isPresent()) {
             return new Failure.UntrustedServer(refusal.get().presented(), refusal.get().expected());

@@ -2,6 +2,9 @@ package dev.pileus.client;
 
 import dev.pileus.base.internal.PackagedText;
 import dev.pileus.client.internal.route.SshTunnel;
+import dev.pileus.client.login.internal.BearerCall;
+import dev.pileus.client.login.internal.LoginSession;
+import dev.pileus.client.login.internal.OidcException;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
@@ -68,6 +71,7 @@ final class HttpClients implements AutoCloseable {
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final Map<Endpoint.Unix, OkHttpClient> sockets = new ConcurrentHashMap<>();
     private volatile boolean readOnly;
+    private volatile @Nullable LoginSession login;
     private final Map<String, X509Certificate> misnamed = new ConcurrentHashMap<>();
 
     HttpClients(ServerTrust trust, @Nullable ClientIdentity identity, ClientRoute route) {
@@ -92,7 +96,7 @@ final class HttpClients implements AutoCloseable {
                         // have acted upon.
                         .retryOnConnectionFailure(false)
                         .callTimeout(Duration.ZERO)
-                        .addInterceptor(HttpClients::prepare)
+                        .addInterceptor(this::prepare)
                         .eventListenerFactory(call -> CallProgress.listener());
         this.network = secured(builder, trust, identity).build();
     }
@@ -188,6 +192,27 @@ final class HttpClients implements AutoCloseable {
         return false;
     }
 
+    void authenticate(LoginSession session) {
+        login = session;
+    }
+
+    /// Refreshes the login, if one is used and due, and throws if it is of no use.
+    void requireLogin(Endpoint endpoint, ApiRequest request) {
+        var session = login;
+        if (session == null || !(endpoint instanceof Endpoint.Https)) {
+            return;
+        }
+        try {
+            session.require();
+        } catch (IOException e) {
+            var failure =
+                    e instanceof OidcException unusable
+                            ? new Failure.NotTrusted(unusable.getMessage())
+                            : new Failure.Interrupted();
+            throw new ClientException(failure, endpoint, request.toString(), e);
+        }
+    }
+
     void protect(boolean wanted) {
         readOnly = wanted;
     }
@@ -222,14 +247,19 @@ final class HttpClients implements AutoCloseable {
                 : new Failure.UntrustedServer(presented, trust.pin());
     }
 
-    private static Response prepare(Interceptor.Chain chain) throws IOException {
+    private Response prepare(Interceptor.Chain chain) throws IOException {
         var request = chain.request();
         var timeouts = request.tag(Timeouts.class);
         var limits = timeouts == null ? Timeouts.DEFAULT : timeouts;
-        return chain.withConnectTimeout(milliseconds(limits.connect()), TimeUnit.MILLISECONDS)
-                .withReadTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS)
-                .withWriteTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS)
-                .proceed(request.newBuilder().header("User-Agent", USER_AGENT).build());
+        var limited =
+                chain.withConnectTimeout(milliseconds(limits.connect()), TimeUnit.MILLISECONDS)
+                        .withReadTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS)
+                        .withWriteTimeout(milliseconds(limits.read()), TimeUnit.MILLISECONDS);
+        var named = request.newBuilder().header("User-Agent", USER_AGENT).build();
+        var session = login;
+        return session == null || !named.isHttps()
+                ? limited.proceed(named)
+                : new BearerCall(session, limited, named).proceed();
     }
 
     /// Holds OkHttp's default host name verifier. It is initialised lazily, since creating a

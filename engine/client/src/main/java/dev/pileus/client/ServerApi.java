@@ -1,8 +1,11 @@
 package dev.pileus.client;
 
 import dev.pileus.client.EventStream.EventReceiver;
+import dev.pileus.client.login.internal.LoginChallenge;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The REST API of one server or cluster, by feature. Every call blocks until the server answered
@@ -44,6 +47,26 @@ public sealed class ServerApi permits ServerClient {
     /// Returns the route, which every other connection to this cluster must take too.
     public final ClientRoute route() {
         return calls.transport().wire().route();
+    }
+
+    /// Returns why requests now fail for want of a login; empty if they do not, or if the client
+    /// uses none. May refresh the token, but does not ask the server. Not API.
+    public final Optional<ClientException> loginFailure() {
+        try {
+            calls.transport().wire().requireLogin(firstEndpoint(), ApiRequest.root("GET"));
+            return Optional.empty();
+        } catch (ClientException failed) {
+            return Optional.of(failed);
+        }
+    }
+
+    /// Asks the server for its identity provider by sending an empty token. Not API.
+    public final Optional<LoginChallenge> loginChallenge() {
+        try (var response =
+                new Transfer(calls, ApiRequest.root("GET"))
+                        .send(null, Map.of("Authorization", "Bearer "))) {
+            return LoginChallenge.in(response.headers());
+        }
     }
 
     public final ServerCalls server() {

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.client.login.internal.LoginSession;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.ServerTrust;
@@ -36,6 +37,11 @@ public final class ServerClient extends ServerApi implements AutoCloseable {
     /// Sets read-only mode, in which modifying requests fail locally with 403 and are not sent.
     public void protect(boolean readOnly) {
         wire.protect(readOnly);
+    }
+
+    /// Sends this login with all further requests over HTTPS. Not API.
+    public void authenticate(LoginSession session) {
+        wire.authenticate(session);
     }
 
     @Override

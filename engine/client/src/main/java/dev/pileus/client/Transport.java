@@ -29,6 +29,8 @@ final class Transport {
     }
 
     <T> T send(ApiRequest request, Timeouts timeouts, Exchange.Decoder<T> decoder) {
+        // Refreshes before the time limit starts: a slow provider is not a silent member.
+        wire.requireLogin(addresses.first(), request);
         var deadline = Deadline.in(timeouts.total());
         var failures = new ArrayList<ClientException>();
         for (var endpoint : addresses.inOrder()) {

@@ -71,7 +71,7 @@ public record Remote(
     public enum Authentication {
         /// Login by a client certificate, or by permission to open the Unix socket.
         CERTIFICATE,
-        /// Login by OIDC or an older single sign-on service, which Pileus does not support.
+        /// Login by OIDC, or by an older service that Pileus does not support.
         SINGLE_SIGN_ON
     }
 

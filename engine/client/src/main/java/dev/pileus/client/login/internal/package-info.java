@@ -1,0 +1,5 @@
+/// Single sign-on with OpenID Connect: the device flow, the token store and refreshing. Not API.
+@NullMarked
+package dev.pileus.client.login.internal;
+
+import org.jspecify.annotations.NullMarked;
