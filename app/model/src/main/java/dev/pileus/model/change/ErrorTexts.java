@@ -3,6 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.Objects;
 
 /// Describes exceptions to the user: the reason first, then the request that failed.
@@ -46,6 +47,8 @@ public final class ErrorTexts {
             case Failure.NoAnswer _ -> Phrase.of("plan.result.noAnswer");
             case Failure.ConnectionLost(var detail) -> Phrase.of("plan.error.lost", detail);
             case Failure.Unreachable _ -> Phrase.of("plan.error.unreachable", failed.reason());
+            case Failure.NotTrusted(var words) ->
+                    LoginTexts.of(words).orElse(Phrase.verbatim(words));
             default -> Phrase.verbatim(failed.reason());
         };
     }

@@ -19,6 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 ///  "identity": {"certificate": "/path/client.crt", "key": "/path/client.key"}, "project": "default"}
 /// ```
 ///
+/// The identity `{"type": "oidc"}` selects single sign-on.
+///
 /// Without `identity`, the console's own client certificate is used. `authority` holds a `file` and
 /// a `server_name`, both optional. `member_endpoints` tells the endpoints that belonged to members
 /// from those that the user gave. Unknown keys are preserved.
@@ -29,6 +31,8 @@ final class ConnectionEntry {
     private static final String IDENTITY = "identity";
     private static final String CERTIFICATE = "certificate";
     private static final String KEY = "key";
+    private static final String TYPE = "type";
+    private static final String OIDC = "oidc";
     private static final String PROJECT = "project";
     private static final String AUTHORITY = "authority";
     private static final String FILE = "file";
@@ -118,6 +122,8 @@ final class ConnectionEntry {
                         pin -> entry.put(FINGERPRINT, pin.hex()), () -> entry.remove(FINGERPRINT));
         switch (connection.identity()) {
             case IdentityChoice.Own own -> entry.remove(IDENTITY);
+            case IdentityChoice.Files _ when Logins.isUsedBy(connection) ->
+                    entry.putObject(IDENTITY).put(TYPE, OIDC);
             case IdentityChoice.Files(IdentityFiles files) -> {
                 var identity = entry.putObject(IDENTITY);
                 identity.put(CERTIFICATE, files.certificate().toString());
@@ -139,6 +145,9 @@ final class ConnectionEntry {
     private static IdentityChoice identity(JsonNode identity) {
         if (!identity.isObject()) {
             return new IdentityChoice.Own();
+        }
+        if (text(identity, TYPE).equals(Optional.of(OIDC))) {
+            return Logins.CHOICE;
         }
         var certificate = Path.of(text(identity, CERTIFICATE).orElse(""));
         var key = Path.of(text(identity, KEY).orElse(""));

@@ -20,6 +20,7 @@ import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// Invalid input and network failures are returned as results, not thrown. Thread-safe.
 public final class Connector {
     private final Directory directory;
+    private final Path configuration;
     private final Identities identities;
     private final InstantSource time;
     private final ProxySettings proxy;
@@ -59,6 +61,7 @@ public final class Connector {
             ProxySettings proxy) {
         this.directory = new Directory(book, remotes);
         this.identities = new Identities(own);
+        this.configuration = book.directory();
         this.time = time;
         this.proxy = proxy;
         this.routes = book::route;
@@ -66,6 +69,7 @@ public final class Connector {
 
     private Connector(Connector other, Route route) {
         directory = other.directory;
+        configuration = other.configuration;
         identities = other.identities;
         time = other.time;
         proxy = other.proxy;
@@ -98,6 +102,15 @@ public final class Connector {
     /// Resolves a target to connection settings, without network access.
     public Resolution resolve(Target target) {
         return directory.resolve(target);
+    }
+
+    /// Returns the access to single sign-on.
+    public Logins logins() {
+        return new Logins(
+                configuration,
+                proxy,
+                time,
+                connection -> client(connection, connection.endpoints(), connection.trust(), null));
     }
 
     /// Converts a stock client's remote to connection settings.
@@ -139,7 +152,7 @@ public final class Connector {
         try {
             var trust = connection.trust();
             var identity = identities.of(connection);
-            var client = client(connection, connection.endpoints(), trust, identity);
+            var client = authenticated(connection, trust, identity);
             var unknown = ClusterImage.nothing().server();
             return new Opening.Opened(
                     new ClusterConnection(
@@ -215,6 +228,14 @@ public final class Connector {
             List<Endpoint> endpoints,
             ServerTrust.Renewable trust,
             Consumer<ServerClient> introduction) {
+        if (Logins.isUsedBy(connection)) {
+            return addToTrustStore(
+                    connection.presenting(new IdentityChoice.Own()),
+                    candidate,
+                    endpoints,
+                    trust,
+                    introduction);
+        }
         try (var client = client(connection, endpoints, trust, identities.of(connection))) {
             Optional<String> refusal = Optional.empty();
             try {
@@ -249,7 +270,7 @@ public final class Connector {
 
     private Opening open(SavedConnection connection, @Nullable ClientIdentity identity) {
         var trust = connection.trust();
-        var client = client(connection, connection.endpoints(), trust, identity);
+        var client = authenticated(connection, trust, identity);
         var opening = check(connection, client, trust, identity);
         if (!(opening instanceof Opening.Opened)) {
             client.close();
@@ -269,7 +290,7 @@ public final class Connector {
                         new ClusterConnection(
                                 connection, client, trust, server, identity, route(connection)));
             }
-            return identity == null
+            return identity == null || Logins.isUsedBy(connection)
                     ? new Opening.Failed(connection, new Trouble.NotTrusted(server.auth()))
                     : new Opening.NotTrusted(connection, identity, server);
         } catch (ClientException failed) {
@@ -277,13 +298,26 @@ public final class Connector {
         }
     }
 
-    private static Opening explained(SavedConnection connection, ClientException failed) {
+    static Opening explained(SavedConnection connection, ClientException failed) {
         if (!(failed.failure() instanceof Failure.UntrustedServer(var presented, var pinned))) {
             return new Opening.Failed(connection, Trouble.of(failed));
         }
         return pinned.isPresent()
                 ? new Opening.CertificateChanged(connection, pinned.get(), presented)
                 : new Opening.CertificateUnknown(connection, presented);
+    }
+
+    /// Opens a client that presents either the login or the certificate, never both.
+    private ServerClient authenticated(
+            SavedConnection connection,
+            ServerTrust.Renewable trust,
+            @Nullable ClientIdentity identity) {
+        if (!Logins.isUsedBy(connection)) {
+            return client(connection, connection.endpoints(), trust, identity);
+        }
+        var client = client(connection, connection.endpoints(), trust, null);
+        client.authenticate(logins().session(connection));
+        return client;
     }
 
     private ServerClient client(

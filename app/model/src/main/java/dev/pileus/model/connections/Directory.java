@@ -8,6 +8,7 @@ import dev.pileus.client.remotes.Remote.Authentication;
 import dev.pileus.model.connections.Resolution.Origin;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,9 +51,11 @@ final class Directory {
                 remote.name(),
                 remote.endpoints(),
                 remote.pinned().map(Fingerprint::of),
-                remote.identity()
-                        .<IdentityChoice>map(IdentityChoice.Files::new)
-                        .orElseGet(IdentityChoice.Own::new),
+                remote.authentication() == Authentication.SINGLE_SIGN_ON
+                        ? Logins.CHOICE
+                        : remote.identity()
+                                .<IdentityChoice>map(IdentityChoice.Files::new)
+                                .orElseGet(IdentityChoice.Own::new),
                 remote.project(),
                 SavedConnection.ConnectionMark.NONE,
                 authority(remote));
@@ -80,11 +83,11 @@ final class Directory {
                                 fresh(endpoint, List.of(endpoint)), Origin.NEW_ADDRESS));
     }
 
+    /// Finds a remote with this address, and prefers one that needs no login.
     private Optional<Remote> stockAt(Endpoint endpoint) {
         return remotes.get().remotes().stream()
-                .filter(remote -> remote.authentication() == Authentication.CERTIFICATE)
                 .filter(remote -> remote.endpoints().contains(endpoint))
-                .findFirst();
+                .min(Comparator.comparing(Remote::authentication));
     }
 
     /// Creates connection settings for addresses that are not saved: no pinned fingerprint, and the
@@ -103,9 +106,7 @@ final class Directory {
     }
 
     private static Resolution stock(Remote remote) {
-        return remote.authentication() == Authentication.SINGLE_SIGN_ON
-                ? new Resolution.SingleSignOn(remote)
-                : new Resolution.Found(connection(remote), Origin.STOCK_REMOTE);
+        return new Resolution.Found(connection(remote), Origin.STOCK_REMOTE);
     }
 
     /// Explains why a name was not found: reports the remote's entry if that is faulty, or else

@@ -28,7 +28,7 @@ final class Identities {
         }
         var files = files(connection);
         try {
-            return connection.identity() instanceof IdentityChoice.Own ? own.get() : files.load();
+            return files.equals(own.files()) ? own.get() : files.load();
         } catch (IdentityException.PassphraseProtected locked) {
             var known = unlocked.get(files);
             if (known == null || !known.chain().equals(PemCertificates.read(files.certificate()))) {
@@ -46,6 +46,8 @@ final class Identities {
     private IdentityFiles files(SavedConnection connection) {
         return switch (connection.identity()) {
             case IdentityChoice.Own _ -> own.files();
+            // Serves the Ceph services, which know only certificates.
+            case IdentityChoice.Files _ when Logins.isUsedBy(connection) -> own.files();
             case IdentityChoice.Files(var files) -> files;
         };
     }

@@ -5,6 +5,7 @@ import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import dev.pileus.trust.Fingerprint;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,12 +39,22 @@ public final class OpeningTexts {
                             server,
                             pinned.toString(),
                             Fingerprint.of(presented).toString());
+            case Opening.NotTrusted refusal when Logins.isOffered(refusal.server()) ->
+                    messages.text("opening.notTrusted", server)
+                            + " "
+                            + messages.text(
+                                    "opening.login.offered",
+                                    refusal.connection().endpoints().getFirst().toString());
             case Opening.NotTrusted _ -> messages.text("opening.notTrusted", server);
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     messages.text(
                             "opening.passphrase", String.valueOf(unusable.problem().getMessage()));
             case Opening.IdentityUnusable(_, var problem) ->
                     messages.text("opening.identity", String.valueOf(problem.getMessage()));
+            case Opening.Failed(var connection, var trouble) when Logins.hasEnded(trouble) ->
+                    of(server, trouble)
+                            + " "
+                            + messages.text("opening.singleSignOn", connection.name());
             case Opening.Failed(_, var trouble) -> of(server, trouble);
             case Opening.TokenUnreadable(_, var problem) ->
                     messages.text("opening.tokenUnreadable", problem);
@@ -74,7 +85,10 @@ public final class OpeningTexts {
             case Trouble.NotAServer _ -> messages.text("opening.brief.notAServer", server);
             case Trouble.NoLeader _ -> messages.text("opening.brief.noLeader", server);
             case Trouble.UnknownCertificate _ -> messages.text("opening.brief.certificate", server);
-            case Trouble.NotTrusted _ -> messages.text("opening.brief.forbidden", server);
+            case Trouble.NotTrusted(var words) ->
+                    messages.text(
+                            LoginTexts.of(words)
+                                    .orElse(Phrase.of("opening.brief.forbidden", server)));
             case Trouble.Refused _ -> of(server, trouble);
         };
     }
@@ -110,7 +124,10 @@ public final class OpeningTexts {
             case Trouble.NoLeader(var words) -> messages.text("opening.noLeader", server, words);
             case Trouble.UnknownCertificate(var words, var _, var _) ->
                     messages.text("opening.certificate", server, words);
-            case Trouble.NotTrusted(var words) -> messages.text("opening.forbidden", server, words);
+            case Trouble.NotTrusted(var words) ->
+                    messages.text(
+                            LoginTexts.of(words)
+                                    .orElse(Phrase.of("opening.forbidden", server, words)));
             case Trouble.Refused(var status, var words) ->
                     messages.text("opening.refused", server, Integer.toString(status), words);
         };

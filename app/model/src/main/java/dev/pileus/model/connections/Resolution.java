@@ -32,7 +32,7 @@ public sealed interface Resolution {
     /// @param fault names the entry and what is wrong with it
     record Unusable(Phrase fault) implements Resolution {}
 
-    /// The remote uses single sign-on, which the console does not support.
+    /// Never returned: a remote with single sign-on is [Found], and opens after a login.
     record SingleSignOn(Remote remote) implements Resolution {}
 
     /// The source of a connection's settings.

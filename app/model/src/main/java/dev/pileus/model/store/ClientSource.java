@@ -29,6 +29,7 @@ import dev.pileus.client.MemberCalls;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.server.AccessList;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.server.Capabilities.Listing;
@@ -182,7 +183,8 @@ public final class ClientSource implements ClusterSource {
         } catch (ClientException untold) {
             if (untold.isRefusal(HTTP_FORBIDDEN)
                     || untold.isNotFound()
-                    || untold.failure() instanceof Failure.NotTrusted) {
+                    || (untold.failure() instanceof Failure.NotTrusted(var words)
+                            && LoginProblem.in(words).isEmpty())) {
                 databaseRefused = true;
             }
             return Map.of();

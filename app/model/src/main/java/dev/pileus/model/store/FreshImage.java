@@ -48,12 +48,27 @@ public final class FreshImage {
             throws InterruptedException {
         // Uses failover only to read the member list. Later listings stay on one endpoint: one that
         // waits for a hung member would wait again at every other address.
-        return read(
-                new ClientSource(api),
-                () -> new ClientSource(api.only(api.firstEndpoint())),
-                parts,
-                timeout,
-                time);
+        var image =
+                read(
+                        new ClientSource(api),
+                        () -> new ClientSource(api.only(api.firstEndpoint())),
+                        parts,
+                        timeout,
+                        time);
+        // Without a login the probes prove nothing, although the member list may have been read.
+        return uninterrupted(
+                api.loginFailure()
+                        .map(failed -> {
+                            var draft = new ClusterImageDraft(image);
+                            interrupt(draft, Trouble.of(failed), time);
+                            return draft.image();
+                        })
+                        .orElse(image));
+    }
+
+    private static void interrupt(ClusterImageDraft draft, Trouble trouble, InstantSource time) {
+        draft.link(new Link.Interrupted(trouble, time.instant()));
+        draft.unread(Part.MEMBERS, trouble.words());
     }
 
     /// Reads the member list from `first`, and then the other parts of the cluster's state.
@@ -71,10 +86,7 @@ public final class FreshImage {
             try {
                 listed = first.members();
             } catch (TroubleException failure) {
-                holder.change(draft -> {
-                    draft.link(new Link.Interrupted(failure.trouble(), time.instant()));
-                    draft.unread(Part.MEMBERS, failure.trouble().words());
-                });
+                holder.change(draft -> interrupt(draft, failure.trouble(), time));
                 return uninterrupted(holder.image());
             }
             new FreshImage(answering.get(), holder, timeout).read(listed, parts);

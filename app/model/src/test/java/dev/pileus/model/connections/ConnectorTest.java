@@ -102,7 +102,7 @@ class ConnectorTest {
     }
 
     @Test
-    void saysThatASingleSignOnIsNeeded() {
+    void findsARemoteWithSingleSignOn() {
         var remote =
                 new Remote(
                         "sso",
@@ -115,7 +115,11 @@ class ConnectorTest {
                         false,
                         directory);
         remotes.add(remote);
-        assertThat(resolve("sso")).isEqualTo(new Resolution.SingleSignOn(remote));
+        assertThat(resolve("sso"))
+                .isEqualTo(resolve("https://i:8443"))
+                .isInstanceOfSatisfying(
+                        Resolution.Found.class,
+                        found -> assertThat(Logins.isUsedBy(found.connection())).isTrue());
     }
 
     @Test

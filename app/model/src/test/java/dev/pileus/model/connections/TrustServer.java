@@ -108,13 +108,13 @@ final class TrustServer implements AutoCloseable {
         server.close();
     }
 
-    private static MockResponse sync(String metadata) {
+    static MockResponse sync(String metadata) {
         return new MockResponse.Builder()
                 .body("{\"type\":\"sync\",\"metadata\":" + metadata + "}")
                 .build();
     }
 
-    private static MockResponse error(int status, String text) {
+    static MockResponse error(int status, String text) {
         var body =
                 "{\"type\":\"error\",\"error_code\":%d,\"error\":\"%s\"}".formatted(status, text);
         return new MockResponse.Builder().code(status).body(body).build();

@@ -1,0 +1,205 @@
+package dev.pileus.model.connections;
+
+import dev.pileus.api.Server;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.HostAddress;
+import dev.pileus.client.ProxySettings;
+import dev.pileus.client.ServerClient;
+import dev.pileus.client.login.internal.DeviceFlow;
+import dev.pileus.client.login.internal.LoginChallenge;
+import dev.pileus.client.login.internal.LoginFile;
+import dev.pileus.client.login.internal.LoginProblem;
+import dev.pileus.client.login.internal.LoginSession;
+import dev.pileus.client.login.internal.OidcException;
+import dev.pileus.client.login.internal.ProviderClient;
+import dev.pileus.model.connections.CommandLineLogin.LoginException;
+import dev.pileus.model.store.Trouble;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
+import dev.pileus.trust.IdentityFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+
+/// Logs in to clusters with single sign-on, and out again. Connections to one cluster share its
+/// login, and those that are open use a new one at once. Blocks. Thread-safe.
+public final class Logins {
+    /// Stands for single sign-on among the released choices. These files are never opened.
+    static final IdentityChoice CHOICE =
+            new IdentityChoice.Files(new IdentityFiles(Path.of("oidc"), Path.of("oidc")));
+
+    private final Path directory;
+    private final ProxySettings proxy;
+    private final InstantSource time;
+    private final Function<SavedConnection, ServerClient> anonymous;
+
+    /// Creates the access to the logins in the console's configuration directory.
+    ///
+    /// @param anonymous opens a client without a certificate
+    Logins(
+            Path configuration,
+            ProxySettings proxy,
+            InstantSource time,
+            Function<SavedConnection, ServerClient> anonymous) {
+        this.directory = configuration.resolve("logins");
+        this.proxy = proxy;
+        this.time = time;
+        this.anonymous = anonymous;
+    }
+
+    /// Returns whether a server offers single sign-on, which it also tells untrusted clients.
+    public static boolean isOffered(Server server) {
+        return server.authMethods().contains("oidc");
+    }
+
+    public static boolean isUsedBy(SavedConnection connection) {
+        return connection.identity().equals(CHOICE);
+    }
+
+    /// Returns a copy that uses single sign-on instead of a client certificate.
+    public static SavedConnection using(SavedConnection connection) {
+        return connection.presenting(CHOICE);
+    }
+
+    /// Returns whether only a new login helps; false while the provider is merely unavailable.
+    public static boolean hasEnded(Trouble trouble) {
+        return trouble instanceof Trouble.NotTrusted(var words)
+                && LoginProblem.in(words).equals(Optional.of(LoginProblem.ENDED));
+    }
+
+    /// Returns what prevents a login, such as an unconfirmed certificate; empty if the server
+    /// answers.
+    public Optional<Opening> obstacle(SavedConnection connection) {
+        try (var client = anonymous.apply(connection)) {
+            client.server().get();
+            return Optional.empty();
+        } catch (ClientException failed) {
+            return Optional.of(Connector.explained(connection, failed));
+        }
+    }
+
+    /// Asks the server for its provider, and the provider for a code.
+    public Pending begin(SavedConnection connection) throws LoginException {
+        try (var client = anonymous.apply(connection)) {
+            var challenge =
+                    isOffered(client.server().get())
+                            ? client.loginChallenge()
+                            : Optional.<LoginChallenge>empty();
+            if (challenge.isEmpty()) {
+                throw new LoginException(Phrase.of("opening.login.notOffered", connection.name()));
+            }
+            return new Pending(using(connection), session(connection).begin(challenge.get()));
+        } catch (ClientException | OidcException failed) {
+            throw explained(failed);
+        }
+    }
+
+    /// Deletes the login, revokes it at the provider if possible, and says which was done. Does not
+    /// contact the cluster.
+    public Phrase logout(SavedConnection connection) throws LoginException {
+        return logout(file(connection), connection.name());
+    }
+
+    /// Ends every login, also those whose connection is gone, and says what was done.
+    public List<Phrase> logoutAll() throws LoginException {
+        var results = new ArrayList<Phrase>();
+        try {
+            for (var cluster : LoginFile.clustersIn(directory)) {
+                results.add(logout(new LoginFile(directory, cluster), cluster));
+            }
+        } catch (IOException failed) {
+            throw explained(failed);
+        }
+        return results.isEmpty() ? List.of(Phrase.of("opening.logout.nothing")) : results;
+    }
+
+    private Phrase logout(LoginFile file, String name) throws LoginException {
+        try {
+            return Phrase.of(
+                    switch (session(file).logout()) {
+                        case NOT_LOGGED_IN -> "opening.logout.none";
+                        case REVOKED -> "opening.logout.revoked";
+                        case REVOCATION_NOT_OFFERED -> "opening.logout.notOffered";
+                        case REVOCATION_FAILED -> "opening.logout.failed";
+                    },
+                    name);
+        } catch (IOException failed) {
+            throw explained(failed);
+        }
+    }
+
+    LoginSession session(SavedConnection connection) {
+        return session(file(connection));
+    }
+
+    private LoginSession session(LoginFile file) {
+        return new LoginSession(file, new ProviderClient(this::route), time);
+    }
+
+    /// Binds a login to what authenticates the cluster: the pinned certificate, or else an address
+    /// with its authority. A name would hand the token to the next cluster of that name.
+    private LoginFile file(SavedConnection connection) {
+        if (connection.pin().isPresent()) {
+            return new LoginFile(directory, connection.pin().get().hex());
+        }
+        var authority = connection.authority().file().map(file -> " " + file).orElse("");
+        var files =
+                connection.endpoints().stream()
+                        .map(endpoint -> new LoginFile(directory, endpoint + authority))
+                        .toList();
+        return files.stream().filter(LoginFile::wasUsed).findFirst().orElse(files.getFirst());
+    }
+
+    private OkHttpClient route(HttpUrl url, OkHttpClient direct) {
+        return HostAddress.tryParse(url.host()).filter(proxy::appliesTo).isPresent()
+                ? proxy.route(direct)
+                : direct;
+    }
+
+    private static LoginException explained(Exception failed) {
+        var words = String.valueOf(failed.getMessage());
+        return new LoginException(LoginTexts.of(words).orElse(Phrase.verbatim(words)));
+    }
+
+    /// A login that waits for the user's confirmation in a browser.
+    public static final class Pending {
+        private final SavedConnection connection;
+        private final DeviceFlow flow;
+
+        private Pending(SavedConnection connection, DeviceFlow flow) {
+            this.connection = connection;
+            this.flow = flow;
+        }
+
+        /// Returns the code that the user enters or compares at [#address].
+        public String code() {
+            return flow.code();
+        }
+
+        public URI address() {
+            return flow.address();
+        }
+
+        public Instant expiresAt() {
+            return flow.expiresAt();
+        }
+
+        /// Waits for the confirmation, stores the login, and returns the connection that uses it.
+        public SavedConnection await() throws LoginException, InterruptedException {
+            try {
+                flow.await();
+                return connection;
+            } catch (IOException failed) {
+                throw explained(failed);
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.pileus.model.connections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.testkit.StandInProvider;
+import dev.pileus.trust.ClientCertificates;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoginsTest {
+    @TempDir Path home;
+    private final StandInProvider provider = StandInProvider.start();
+    private final SignOnServer server = new SignOnServer(provider);
+    private final ClientCertificates certificates =
+            new ClientCertificates(Clock.systemUTC(), new SecureRandom());
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+
+    @AfterEach
+    void stop() {
+        server.stop();
+        provider.close();
+    }
+
+    @Test
+    void repeatsAChangeOnceAndDoesNotRefreshForEveryRejection() throws Exception {
+        try (var cluster = open(logIn())) {
+            provider.expireAccessTokens();
+            cluster.api().profiles().delete("default", "p");
+            assertThat(server.served).containsOnlyOnce("DELETE /1.0/profiles/p");
+            assertThat(server.agent).startsWith("pileus/");
+            server.rejectsAll = true;
+            assertThatThrownBy(cluster.api().server()::get)
+                    .hasMessageContaining("rejects the token")
+                    .hasMessageNotContaining(StandInProvider.SECRET);
+            assertThat(provider.received("refresh_token")).hasSize(1);
+            server.rejectsAll = false;
+            assertThat(cluster.api().server().get().isTrusted()).isTrue();
+        }
+    }
+
+    @Test
+    void keepsOneSessionOfLxdAndReplacesAnInvalidOne() throws Exception {
+        server.lxd = true;
+        var connection = logIn();
+        assertThat(provider.received("scope")).containsExactly("openid email");
+        open(connection).close();
+        open(connection).close();
+        assertThat(server.sessions).hasSize(1);
+        server.sessions.clear();
+        open(connection).close();
+        now = now.plus(Duration.ofHours(1));
+        provider.close();
+        open(connection).close();
+        assertThat(server.sessions).hasSize(1);
+    }
+
+    @Test
+    void aLoginThatEndsDuringAReadIsNeitherSafeNorADeadMember() throws Exception {
+        try (var cluster = open(logIn())) {
+            server.afterMemberList = provider::revokeAll;
+            var image = FreshImage.read(cluster.api(), Set.of(), Duration.ofSeconds(30), () -> now);
+            assertThat(Logins.hasEnded(((Link.Interrupted) image.link()).trouble())).isTrue();
+            assertThat(Doubt.aboutQuorum(image)).containsExactly(new Doubt.Outdated());
+            assertThat(image.members())
+                    .hasSize(1)
+                    .noneMatch(member -> member.reachability().hasFailed());
+        }
+    }
+
+    @Test
+    void tellsAnUnreachableProviderFromAnotherClusterAndALogout() throws Exception {
+        var connection = logIn();
+        ConnectionBook.in(home).save(connection);
+        assertThat(ConnectionBook.in(home).connections()).containsExactly(connection);
+        assertThat(failure(connection.pinned(certificates.create("other").fingerprint())))
+                .contains("pileus login");
+        now = now.plus(Duration.ofHours(1));
+        provider.close();
+        assertThat(failure(connection))
+                .contains("provider is unavailable")
+                .doesNotContain("pileus login");
+        connector().logins().logoutAll();
+        assertThat(failure(connection)).contains("pileus login");
+        assertThat(server.served).isEmpty();
+    }
+
+    private String failure(SavedConnection connection) throws IOException {
+        return new OpeningTexts(new Messages(Language.ENGLISH, Clock.systemUTC()))
+                .of(connector().open(connection));
+    }
+
+    private SavedConnection logIn() throws Exception {
+        provider.approve();
+        return connector().logins().begin(server.start(certificates.create("server"))).await();
+    }
+
+    private ClusterConnection open(SavedConnection connection) throws IOException {
+        var opening = connector().open(connection);
+        assertThat(opening).isInstanceOf(Opening.Opened.class);
+        return ((Opening.Opened) opening).cluster();
+    }
+
+    private Connector connector() throws IOException {
+        return new Connector(
+                ConnectionBook.in(home),
+                () -> new FoundRemotes(List.of(), List.of()),
+                new OwnIdentity(home, certificates, "me"),
+                () -> now);
+    }
+}
