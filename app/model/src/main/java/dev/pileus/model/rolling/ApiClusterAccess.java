@@ -17,6 +17,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
@@ -29,6 +30,7 @@ import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -85,6 +87,11 @@ final class ApiClusterAccess implements ClusterAccess {
         } catch (InterruptedException closed) {
             throw RunContext.cancelled();
         }
+    }
+
+    @Override
+    public boolean hasLoginEnded() {
+        return api.loginFailure().map(Trouble::of).filter(Logins::hasEnded).isPresent();
     }
 
     @Override

@@ -37,6 +37,9 @@ interface ClusterAccess {
     /// survey reports an interrupted connection.
     RunSurvey survey();
 
+    /// Returns whether the connection uses single sign-on and needs a new login.
+    boolean hasLoginEnded();
+
     /// Asks a member for its version and process id, at its own address or, if that fails, through
     /// the cluster.
     Probe probe(String member, String url);

@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.Hold.Choice;
@@ -156,7 +157,8 @@ final class MaintenanceSteps implements AutoCloseable {
         if (step == Step.RESTORE && failure.filter(MaintenanceSteps::isStillStarting).isPresent()) {
             return retryRestore(member, failure.orElseThrow());
         }
-        if (failure.isPresent()) {
+        // A lapse of the login ends only the wait, not the operation.
+        if (failure.isPresent() && LoginProblem.in(ENGLISH.text(failure.get())).isEmpty()) {
             return end(step, member, StepState.Status.FAILED, failure.get());
         }
         var goal = step == Step.EVACUATE ? MemberStatus.EVACUATED : MemberStatus.ONLINE;

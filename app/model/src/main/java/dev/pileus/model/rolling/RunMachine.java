@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -38,6 +39,13 @@ final class RunMachine implements AutoCloseable {
             var reason = Remark.neutral("rollingrun.hold.requested");
             return context.hold(
                     Hold.of(Hold.Kind.REQUESTED, List.of(), Step.CHECK, reason, Choice.RESUME));
+        }
+        // A begun update needs no API, and a pause would leave the cluster half updated.
+        boolean updating = run.phase() == Phase.UPDATE && hasUpdateBegun(run);
+        if (!updating && context.cluster().hasLoginEnded()) {
+            var reason = Remark.caution("rollingrun.hold.login");
+            return context.hold(
+                    Hold.of(Hold.Kind.GATE, List.of(), Step.CHECK, reason, Choice.RESUME));
         }
         try {
             return switch (run.phase()) {

@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 /// A cluster and its hosts in memory, in which everything takes a few ticks. It runs every command
 /// that it is sent, and records each one that a gate should have prevented.
 final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
+    volatile boolean loginEnded;
+
     final List<String> names;
     final List<MaintenancePlan> plans = new ArrayList<>();
 
@@ -276,6 +278,11 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (!condition) {
             violations.add(otherwise);
         }
+    }
+
+    @Override
+    public boolean hasLoginEnded() {
+        return loginEnded;
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,32 @@ class MaintenanceStepsTest {
         cluster.restoreRefusal = Optional.empty();
         console.finish();
 
+        assertThat(cluster.evacuated).isEmpty();
+    }
+
+    @Test
+    void pausesBeforeTheRebootUntilThereIsANewLogin() {
+        console.until(_ -> cluster.done(Step.EVACUATE).size() == 1);
+        cluster.loginEnded = true;
+        console.answer(Hold.Choice.RESUME);
+        console.idle();
+        assertThat(console.reason()).contains("Log in again");
+        assertThat(cluster.done(Step.REBOOT)).isEmpty();
+        cluster.loginEnded = false;
+        console.answer(Hold.Choice.RESUME);
+        console.finish();
+        assertThat(cluster.done(Step.EVACUATE)).hasSize(1);
+        assertThat(cluster.done(Step.REBOOT)).hasSize(1);
+    }
+
+    @Test
+    void doesNotFailAStepForALapseOfTheLogin() {
+        cluster.restoreRefusal =
+                LoginTexts.of(LoginProblem.ENDED.because("").getMessage())
+                        .map(FakeConsole.ENGLISH::text);
+        console.until(_ -> cluster.done(Step.RESTORE).size() == 1);
+        cluster.restoreRefusal = Optional.empty();
+        console.finish();
         assertThat(cluster.evacuated).isEmpty();
     }
 
