@@ -6,7 +6,7 @@ if not exist "%PILEUS_HOME%lib\console.options" goto incomplete
 
 set "PILEUS_OPTIONS=console"
 set "PILEUS_MAIN=dev.pileus.desktop.ConsoleMain"
-for %%C in (check plan apply maintain history completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
+for %%C in (check plan apply maintain history login logout completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
 if "%PILEUS_OPTIONS%"=="command" set "PILEUS_MAIN=dev.pileus.command.CommandMain"
 
 set "PILEUS_JAVA=%PILEUS_HOME%runtime\bin\java"

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ConfigDirectory;
+import dev.pileus.model.connections.internal.Browser;
 import dev.pileus.model.text.Language;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -13,11 +14,13 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The process environment of a command: configuration, clock, language and standard streams. Tests
@@ -27,6 +30,7 @@ import java.util.function.Supplier;
 /// @param remotes reads the remotes of the `incus` and `lxc` clients
 /// @param language used without `--lang`
 /// @param keyboard the user's answers; empty unless both input and output are a terminal
+/// @param browser shows a web page, if it can
 public record CommandEnvironment(
         Path directory,
         Supplier<FoundRemotes> remotes,
@@ -34,7 +38,8 @@ public record CommandEnvironment(
         Language language,
         PrintWriter out,
         PrintWriter err,
-        Optional<BufferedReader> keyboard) {
+        Optional<BufferedReader> keyboard,
+        Consumer<URI> browser) {
 
     /// Returns the environment of this process. Output is UTF-8 unless a terminal has another
     /// encoding, since cron and monitoring systems set no locale.
@@ -49,6 +54,7 @@ public record CommandEnvironment(
                 Language.closestTo(Locale.getDefault()),
                 new PrintWriter(new FileOutputStream(FileDescriptor.out), true, charset),
                 new PrintWriter(new FileOutputStream(FileDescriptor.err), true, charset),
-                terminal.map(_ -> new BufferedReader(new InputStreamReader(System.in, charset))));
+                terminal.map(_ -> new BufferedReader(new InputStreamReader(System.in, charset))),
+                page -> Browser.ofThisProcess().open(page));
     }
 }

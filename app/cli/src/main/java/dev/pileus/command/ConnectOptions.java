@@ -115,8 +115,7 @@ public final class ConnectOptions {
         return new ConnectedCluster(connection, remote, connector, book);
     }
 
-    private static Resolution.Found found(
-            Invocation invocation, Connector connector, Target wanted) {
+    static Resolution.Found found(Invocation invocation, Connector connector, Target wanted) {
         var resolution = connector.resolve(wanted);
         if (resolution instanceof Resolution.Found found) {
             return found;
@@ -125,7 +124,7 @@ public final class ConnectOptions {
                 Phrase.verbatim(new OpeningTexts(invocation.messages()).of(resolution)));
     }
 
-    private static ConnectionBook book(Invocation invocation) {
+    static ConnectionBook book(Invocation invocation) {
         try {
             var book = ConnectionBook.in(invocation.directory());
             book.notices().forEach(invocation::warn);
@@ -139,7 +138,7 @@ public final class ConnectOptions {
         }
     }
 
-    private static Connector connector(Invocation invocation, ConnectionBook book) {
+    static Connector connector(Invocation invocation, ConnectionBook book) {
         var own =
                 new OwnIdentity(
                         invocation.directory(),

@@ -18,6 +18,8 @@ final class Subcommands {
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),
                     new Entry("history", HistoryCommand::new),
+                    new Entry("login", LoginCommand::new),
+                    new Entry("logout", LogoutCommand::new),
                     new Entry("completion", CompletionCommand::new));
 
     private Subcommands() {}

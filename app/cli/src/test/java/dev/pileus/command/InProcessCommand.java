@@ -6,10 +6,12 @@ import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Runs `pileus ARGUMENT...` in the test's JVM: in English, without stock remotes, and without a
 /// terminal unless it is given answers. Immutable.
@@ -43,6 +45,11 @@ public record InProcessCommand(
     }
 
     public Result run(String... arguments) {
+        return run(_ -> {}, arguments);
+    }
+
+    /// Runs a command that may open a page in this browser.
+    public Result run(Consumer<URI> browser, String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
         int status =
@@ -54,7 +61,8 @@ public record InProcessCommand(
                                 Language.ENGLISH,
                                 new PrintWriter(out),
                                 new PrintWriter(err),
-                                typed.map(lines -> new BufferedReader(new StringReader(lines)))),
+                                typed.map(lines -> new BufferedReader(new StringReader(lines))),
+                                browser),
                         arguments);
         return new Result(status, out.toString(), err.toString());
     }
