@@ -55,6 +55,7 @@
     <jackson.version>3.2.0</jackson.version>
     <javafx.version>27</javafx.version>
     <jetty.version>12.1.12</jetty.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
     <!-- not 1.10 or newer: those print text of their own into the output of tests -->
@@ -356,6 +357,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

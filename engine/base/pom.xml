@@ -9,4 +9,11 @@
   <artifactId>pileus-base</artifactId>
   <name>Pileus engine: base</name>
   <description>The plumbing that the engine and the console share. It needs only the JDK.</description>
+  <dependencies>
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

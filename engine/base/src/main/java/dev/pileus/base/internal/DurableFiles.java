@@ -4,17 +4,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Objects;
 
 /// Writes and renames files so that readers see the old or the new content, even after a power
 /// loss. Ignores interrupts. Windows cannot sync a directory, so there the last rename may be lost.
 public final class DurableFiles {
     /// The types of shared and user-space file systems that may refuse to sync a directory.
     private static final String SHARED = "cifs|smb.*|.*fuse.*|vboxsf|9p|webdav";
+
+    private static final Retry WHILE_OPEN =
+            Retry.every(Duration.ofMillis(50)).times(40).uninterruptibly();
 
     private DurableFiles() {}
 
@@ -53,7 +60,39 @@ public final class DurableFiles {
     /// Renames atomically, over an existing file, and syncs nothing. Unlike a plain `Files.move`,
     /// never copies, and accepts a read-only directory.
     public static void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        retryWhileOpen(to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    /// Repeats a rename for two seconds on Windows, which refuses it while a reader, a virus
+    /// scanner or the indexer has either file open.
+    static void retryWhileOpen(Path file, Rename rename) throws IOException {
+        Runnable attempt =
+                () -> {
+                    try {
+                        rename.run();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                };
+        try {
+            WHILE_OPEN.run(
+                    attempt,
+                    UncheckedIOException.class,
+                    failed -> !isPosix(file) && mayBeOpen(failed));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /// Recognises a denied access and a sharing violation, which has no class of its own.
+    private static boolean mayBeOpen(UncheckedIOException failed) {
+        var cause = Objects.requireNonNull(failed.getCause());
+        return cause instanceof AccessDeniedException
+                || cause.getClass() == FileSystemException.class;
+    }
+
+    interface Rename {
+        void run() throws IOException;
     }
 
     /// Forces a file's content, or a directory's entries, to disk.

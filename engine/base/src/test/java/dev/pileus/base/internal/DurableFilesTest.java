@@ -3,12 +3,16 @@ package dev.pileus.base.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,5 +64,22 @@ class DurableFilesTest {
             DurableFiles.replace(Files.createDirectory(zip.getPath("a")), zip.getPath("b"));
             assertThat(zip.getPath("b")).isDirectory();
         }
+    }
+
+    @Test
+    void repeatsARefusedRenameOnlyOnWindows() throws IOException {
+        var attempts = new AtomicInteger();
+        DurableFiles.Rename busy =
+                () -> {
+                    if (attempts.incrementAndGet() < 3) {
+                        throw new AccessDeniedException("open");
+                    }
+                };
+        assertThatThrownBy(() -> DurableFiles.retryWhileOpen(Path.of("file"), busy))
+                .isInstanceOf(AccessDeniedException.class);
+        try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
+            DurableFiles.retryWhileOpen(windows.getPath("file"), busy);
+        }
+        assertThat(attempts).hasValue(3);
     }
 }
