@@ -1,11 +1,10 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.TextEncoding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Opens a connection with the trust token and the passphrase file of a command line. Blocks.
@@ -35,10 +34,8 @@ public final class CommandLineLogin {
 
     /// Decrypts the connection's key with the first line of a file.
     private void unlock(SavedConnection connection, Path file) throws LoginException {
-        try (var lines = Files.newBufferedReader(file)) {
-            var passphrase =
-                    Objects.requireNonNullElse(lines.readLine(), "").replaceFirst("^\ufeff", "");
-            connector.unlock(connection, passphrase.toCharArray());
+        try {
+            connector.unlock(connection, TextEncoding.firstLine(file).toCharArray());
         } catch (IdentityException unusable) {
             throw new LoginException(
                     Phrase.of("opening.identity", String.valueOf(unusable.getMessage())));

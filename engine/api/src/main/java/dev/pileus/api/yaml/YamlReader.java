@@ -1,6 +1,7 @@
 package dev.pileus.api.yaml;
 
 import dev.pileus.api.yaml.YamlException.Fault;
+import dev.pileus.base.internal.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -45,9 +46,7 @@ public final class YamlReader {
             throw new YamlException(Fault.TOO_LARGE, 0);
         }
         var input = ByteBuffer.wrap(bytes);
-        int mark = bytes.length < 2 ? 0 : input.getChar(0);
-        var charset =
-                mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        var charset = TextEncoding.of(bytes);
         var text = CharBuffer.allocate(bytes.length);
         var result = charset.newDecoder().decode(input, text, true);
         var decoded = text.flip().toString();

@@ -1,0 +1,37 @@
+package dev.pileus.base.internal;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Decodes text files that users bring: UTF-8, or UTF-16 with a byte order mark, which Windows
+/// PowerShell writes.
+public final class TextEncoding {
+    private TextEncoding() {}
+
+    /// Returns the encoding of a file that begins with these bytes.
+    public static Charset of(byte[] start) {
+        int mark = start.length < 2 ? 0 : ByteBuffer.wrap(start).getChar();
+        return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    }
+
+    /// Reads the first line of a file or a pipe, without a byte order mark.
+    ///
+    /// @throws IOException also for any other encoding
+    public static String firstLine(Path file) throws IOException {
+        try (var bytes = new PushbackInputStream(Files.newInputStream(file), 2)) {
+            var start = bytes.readNBytes(2);
+            bytes.unread(start);
+            var line =
+                    new BufferedReader(new InputStreamReader(bytes, of(start).newDecoder()))
+                            .readLine();
+            return line == null ? "" : line.replaceFirst("^\ufeff", "");
+        }
+    }
+}
