@@ -113,7 +113,8 @@ final class CheckCommand extends ConsoleCommand {
         var messages = invocation.messages();
         switch (format) {
             case TEXT -> CheckText.lines(result, messages).forEach(invocation::println);
-            case JSON -> invocation.out().print(CheckJson.of(result, messages));
+            case JSON ->
+                    SubstitutingWriter.json(invocation.out()).print(CheckJson.of(result, messages));
             case JUNIT -> invocation.out().print(CheckJunit.of(result, messages));
             case PROMETHEUS -> invocation.out().print(CheckMetrics.of(result));
         }

@@ -8,10 +8,14 @@ import dev.pileus.model.text.Phrase;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.regex.Pattern;
 
 /// Formats a health report as JUnit XML. Errors and warnings are failures, a check that could not
 /// run is an error, and muted findings and checks that do not apply are skipped.
 final class CheckJunit {
+    /// Matches what a shell on Windows would damage in redirected output.
+    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
+
     private final Messages messages;
     private final StringBuilder cases = new StringBuilder();
     private int tests;
@@ -99,10 +103,14 @@ final class CheckJunit {
     /// Escapes text for XML and replaces control characters, most of which XML forbids even as
     /// character references.
     private static String escape(String text) {
-        return Printable.line(text)
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+        var escaped =
+                Printable.line(text)
+                        .replace("&", "&amp;")
+                        .replace("<", "&lt;")
+                        .replace(">", "&gt;")
+                        .replace("\"", "&quot;");
+        return NOT_ASCII
+                .matcher(escaped)
+                .replaceAll(found -> "&#" + found.group().codePointAt(0) + ";");
     }
 }

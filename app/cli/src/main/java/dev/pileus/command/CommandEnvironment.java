@@ -52,8 +52,8 @@ public record CommandEnvironment(
                 () -> FoundRemotes.in(ClientEnvironment.real()),
                 Clock.system(ZoneId.systemDefault()),
                 Language.closestTo(Locale.getDefault()),
-                new PrintWriter(new FileOutputStream(FileDescriptor.out), true, charset),
-                new PrintWriter(new FileOutputStream(FileDescriptor.err), true, charset),
+                SubstitutingWriter.text(new FileOutputStream(FileDescriptor.out), charset),
+                SubstitutingWriter.text(new FileOutputStream(FileDescriptor.err), charset),
                 terminal.map(_ -> new BufferedReader(new InputStreamReader(System.in, charset))),
                 page -> Browser.ofThisProcess().open(page));
     }

@@ -79,7 +79,10 @@ final class HistoryCommand extends ConsoleCommand {
                     switch (format) {
                         case TEXT -> print(store, query, invocation);
                         case JSON ->
-                                export.write(HistoryExport.Format.JSON, limit, invocation.out());
+                                export.write(
+                                        HistoryExport.Format.JSON,
+                                        limit,
+                                        SubstitutingWriter.json(invocation.out()));
                         case CSV -> export.write(HistoryExport.Format.CSV, limit, invocation.out());
                     };
             if (printed == 0 && format == Format.TEXT) {

@@ -54,7 +54,7 @@ abstract class PlanningCommand extends ConsoleCommand {
                 var identity = PlannedCluster.of(cluster.name(), cluster.connection(), image);
                 var file = PlanFile.of(request, image, context, identity, invocation.messages());
                 if (piped) {
-                    invocation.out().print(PlanFormat.text(file));
+                    invocation.out().print(PlanFormat.asciiText(file));
                 } else {
                     PlanFormat.save(file, output);
                     invocation.println("");

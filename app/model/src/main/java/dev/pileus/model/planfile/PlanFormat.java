@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Writes and reads plan files. A checksum of the values detects edits and truncation, and ignores
 /// line ends, comments, quoting and the order of keys. It is not a signature.
@@ -83,10 +84,20 @@ public final class PlanFormat {
     ///
     /// @throws PlanFileException if the text exceeds the size limit for loading a plan file
     public static String text(SavedPlan plan) throws PlanFileException {
+        return text(plan, YamlWriter::write);
+    }
+
+    /// Returns the same plan and checksum in ASCII, which survives a pipe in any code page.
+    public static String asciiText(SavedPlan plan) throws PlanFileException {
+        return text(plan, YamlWriter::writeAscii);
+    }
+
+    private static String text(SavedPlan plan, Function<Object, String> writer)
+            throws PlanFileException {
         var document = new LinkedHashMap<String, Object>();
         document.put(VERSION_KEY, FORMATS.indexOf(plan.getClass()) + 1);
         document.put(PLAN_KEY, Objects.requireNonNull(RequestMapping.write(plan, plan.getClass())));
-        var body = YamlWriter.write(document);
+        var body = writer.apply(document);
         try {
             var text =
                     HEADER

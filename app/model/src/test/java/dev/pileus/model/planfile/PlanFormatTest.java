@@ -20,6 +20,7 @@ import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.resource.internal.SampleKind;
 import dev.pileus.model.settings.SettingChange;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -108,6 +109,20 @@ class PlanFormatTest {
 
         assertThat(load(PlanFormat.text(saved(request, image(scene()))).getBytes(UTF_8)).request())
                 .isEqualTo(request);
+    }
+
+    @Test
+    void survivesARedirectionByWindowsPowerShell() throws Exception {
+        var saved =
+                saved(
+                        new GroupRequest.Create("gpu", "“日本”\né 😀\u00a0\n", List.of("m1")),
+                        image(scene()));
+        for (var one : List.of(plan, saved)) {
+            var decoded =
+                    new String(
+                            PlanFormat.asciiText(one).getBytes(UTF_8), Charset.forName("IBM437"));
+            assertThat(load(decoded.getBytes(UTF_16))).isEqualTo(one);
+        }
     }
 
     @Test

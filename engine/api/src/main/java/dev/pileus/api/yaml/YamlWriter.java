@@ -52,7 +52,17 @@ public final class YamlWriter {
     /// `true` and `12` stay without quotes if they had none. Any other object is written as its
     /// JSON form.
     public static String write(Object document) {
+        return write(document, new DumperOptions());
+    }
+
+    /// Works as [#write(Object)], but escapes every character that is not ASCII.
+    public static String writeAscii(Object document) {
         var options = new DumperOptions();
+        options.setAllowUnicode(false);
+        return write(document, options);
+    }
+
+    private static String write(Object document, DumperOptions options) {
         options.setSplitLines(false);
         var text = new StringWriter();
         var emitter = new Emitter(text, options);
