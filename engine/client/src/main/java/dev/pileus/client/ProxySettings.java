@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.ProcessVariables;
 import dev.pileus.base.internal.Subnet;
 import java.net.InetAddress;
 import java.util.Locale;
@@ -24,7 +25,7 @@ public record ProxySettings(String url, String exceptions) {
 
     /// Returns the settings in the environment of this process.
     public static ProxySettings ofThisProcess() {
-        return from(System.getenv());
+        return from(ProcessVariables.ofThisProcess());
     }
 
     /// Returns whether an address is reached through the proxy. Loopback addresses never are.

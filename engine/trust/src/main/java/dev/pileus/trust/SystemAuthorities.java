@@ -1,5 +1,6 @@
 package dev.pileus.trust;
 
+import dev.pileus.base.internal.ProcessVariables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ final class SystemAuthorities {
     private static final class Loaded {
         static final List<X509Certificate> CERTIFICATES =
                 Stream.concat(
-                                inFiles(System.getenv()).stream(),
+                                inFiles(ProcessVariables.ofThisProcess()).stream(),
                                 KEY_STORES.stream().flatMap(SystemAuthorities::inKeyStore))
                         .toList();
     }

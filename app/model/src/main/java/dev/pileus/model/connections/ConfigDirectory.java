@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.ProcessVariables;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public final class ConfigDirectory {
         return locate(
                 System.getProperty("os.name"),
                 Path.of(System.getProperty("user.home")),
-                System.getenv());
+                ProcessVariables.ofThisProcess());
     }
 
     static Path locate(String system, Path home, Map<String, String> environment) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.ProcessVariables;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
@@ -53,7 +54,7 @@ public final class OwnIdentity {
     /// Returns this machine's host name without a network lookup, which could take seconds.
     private static String hostName() {
         return Stream.of("COMPUTERNAME", "HOSTNAME")
-                .map(System.getenv()::get)
+                .map(ProcessVariables.ofThisProcess()::get)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .or(OwnIdentity::hostNameInFile)

@@ -1,5 +1,6 @@
 package dev.pileus.client.remotes;
 
+import dev.pileus.base.internal.ProcessVariables;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +14,10 @@ import java.util.Optional;
 public record ClientEnvironment(
         Map<String, String> environment, Path home, Path root, OperatingSystem system) {
     public ClientEnvironment {
-        environment = Map.copyOf(environment);
+        environment =
+                system == OperatingSystem.WINDOWS
+                        ? ProcessVariables.asOnWindows(environment)
+                        : Map.copyOf(environment);
     }
 
     public enum OperatingSystem {
@@ -24,8 +28,9 @@ public record ClientEnvironment(
 
     /// Returns the environment of this process.
     public static ClientEnvironment real() {
-        var home = home(System.getenv(), System.getProperty("user.home"));
-        return new ClientEnvironment(System.getenv(), home, home.getRoot(), thisSystem());
+        var home = home(ProcessVariables.ofThisProcess(), System.getProperty("user.home"));
+        return new ClientEnvironment(
+                ProcessVariables.ofThisProcess(), home, home.getRoot(), thisSystem());
     }
 
     /// Returns the home directory. Prefers `HOME`, which the stock clients use and Java ignores.

@@ -68,6 +68,14 @@ class RemotePlacesTest extends FakeHome {
     }
 
     @Test
+    void findsARedirectedAppDataFolderOnWindows() throws Exception {
+        write(root.resolve("share/incus/config.yml"), PROD);
+        var variables = Map.of("APPDATA", "\"" + root.resolve("share") + "\"");
+        var windows = new ClientEnvironment(variables, home(), root, OperatingSystem.WINDOWS);
+        assertThat(FoundRemotes.in(windows).remotes()).hasSize(1);
+    }
+
+    @Test
     void leavesTheUsualPlaceWhenToldAnother() throws Exception {
         write(home().resolve(".config/incus/config.yml"), PROD);
         environment.put("INCUS_CONF", root.resolve("elsewhere").toString());
