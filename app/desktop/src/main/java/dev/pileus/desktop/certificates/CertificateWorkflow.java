@@ -17,6 +17,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -31,6 +32,7 @@ import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.IdentityPem;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
@@ -210,16 +212,23 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     private void prepare() {
         var image = image();
         boolean fresh = way.get() == Way.NEW;
-        var files = new IdentityFiles(path(certificateFile), path(keyFile));
+        var certificate = certificateFile.get();
+        var key = keyFile.get();
         newAttempt();
         await(
                 Phrase.of("certificate.wait.prepare"),
-                () -> new Page.Check(present(image), fresh ? create(image) : files.load()),
+                () ->
+                        new Page.Check(
+                                present(image),
+                                fresh
+                                        ? create(image)
+                                        : new IdentityFiles(path(certificate), path(key)).load()),
                 this::show);
     }
 
-    private static Path path(StringProperty file) {
-        return Path.of(file.get().strip());
+    private static Path path(String typed) throws NoSuchFileException {
+        return TypedPath.parseAllowingRelative(typed)
+                .orElseThrow(() -> new NoSuchFileException(typed));
     }
 
     private static X509Certificate present(ClusterImage image) throws CertificateException {

@@ -10,12 +10,12 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.definitions.ImageImport;
 import dev.pileus.model.definitions.ImageImport.Source;
+import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,11 +184,7 @@ final class ImageWorkflow extends FormWorkflow {
     }
 
     private static Optional<Path> file(StringProperty typed) {
-        try {
-            return Optional.of(Path.of(typed.get().strip())).filter(Files::isRegularFile);
-        } catch (InvalidPathException none) {
-            return Optional.empty();
-        }
+        return TypedPath.parseAllowingRelative(typed.get()).filter(Files::isRegularFile);
     }
 
     private Note aliasNote() {

@@ -139,6 +139,8 @@ class BackupArchiveTest {
         assertThat(TypedPath.parse("~/a.tar"))
                 .contains(Path.of(System.getProperty("user.home"), "a.tar"));
         assertThat(TypedPath.parse("a.tar")).isEmpty();
+        assertThat(TypedPath.parseAllowingRelative("\"a b\"")).contains(Path.of("a b"));
+        assertThat(TypedPath.parse(Character.toString(0x202a) + file)).contains(file);
         assertThat(TypedPath.parse("/a\0")).isEmpty();
     }
 
