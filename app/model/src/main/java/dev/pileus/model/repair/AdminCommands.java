@@ -15,8 +15,7 @@ import java.util.Set;
 public record AdminCommands(
         Product product, String admin, String stateDirectory, String stop, String start) {
     private static final String INCUS_DIRECTORY = "/var/lib/incus";
-    private static final Set<Path> INCUS_RUN_DIRECTORIES =
-            Set.of(Path.of("/run/incus"), Path.of("/var/run/incus"));
+    private static final Set<String> INCUS_RUN_DIRECTORIES = Set.of("/run/incus", "/var/run/incus");
 
     /// The command that starts Incus, and also `incus-startup.service`, which systemd stops
     /// together with the socket. A host shutdown stops the instances cleanly only while that
@@ -65,7 +64,9 @@ public record AdminCommands(
         if (folder == null) {
             return this;
         }
-        return in(INCUS_RUN_DIRECTORIES.contains(folder) ? INCUS_DIRECTORY : folder.toString());
+        // The path is the member's, so it has slashes on Windows too.
+        var directory = folder.toString().replace(folder.getFileSystem().getSeparator(), "/");
+        return in(INCUS_RUN_DIRECTORIES.contains(directory) ? INCUS_DIRECTORY : directory);
     }
 
     /// Returns whether the product's packages stop the instances together with the daemon.
