@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.pileus.client.FileCalls;
 import dev.pileus.client.Pause;
 import java.io.FileDescriptor;
 import java.nio.channels.AsynchronousFileChannel;
@@ -18,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javafx.stage.FileChooser;
 
 /// Keeps each job of `engine/base` in its one class.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -71,4 +73,39 @@ class PlumbingRulesTest {
                                     .or(member(Runtime.class, "exec")))
                     .because(
                             "Subprocess drains both pipes, reports a cut output and leaks no process");
+
+    @ArchTest
+    static final ArchRule suggestedFileNamesAreLegal =
+            noClasses()
+                    .that(not(named("FileDialogs")))
+                    .should()
+                    .accessTargetWhere(
+                            member(FileChooser.class, "setInitialFileName|initialFileNameProperty"))
+                    .because("a name from a server may be a path or a device on Windows");
+
+    /// The exceptions download to a name that they have from `LocalFolder` or the JDK.
+    @ArchTest
+    static final ArchRule oneDownloadOfFiles =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            "dev.pileus.model..", "dev.pileus.desktop..", "dev.pileus.command..")
+                    .and(not(named("FileDownload|TextFile")))
+                    .should()
+                    .accessTargetWhere(member(FileCalls.class, "download"))
+                    .because("two names in an instance may be one file on this computer");
+
+    @ArchTest
+    static final ArchRule variablesAreFoundOnWindows =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            "dev.pileus.model..",
+                            "dev.pileus.desktop..",
+                            "dev.pileus.command..",
+                            "dev.pileus.client..",
+                            "dev.pileus.trust..")
+                    .should()
+                    .callMethod(System.class, "getenv")
+                    .because("ProcessVariables ignores case where the platform does");
 }

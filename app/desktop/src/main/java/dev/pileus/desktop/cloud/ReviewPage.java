@@ -2,6 +2,7 @@ package dev.pileus.desktop.cloud;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.Form;
@@ -17,7 +18,6 @@ import javafx.beans.property.BooleanProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 
 /// The wizard page that summarizes the cluster to be built, and asks for consent to erase disks.
 final class ReviewPage {
@@ -120,8 +120,7 @@ final class ReviewPage {
                         "cloud-save",
                         messages.text("cloud.review.save"),
                         () -> {
-                            var chooser = new FileChooser();
-                            chooser.setInitialFileName("pileus-cloud.yaml");
+                            var chooser = FileDialogs.suggesting("pileus-cloud.yaml");
                             Optional.ofNullable(
                                             chooser.showSaveDialog(outcome.getScene().getWindow()))
                                     .ifPresent(file -> save(file.toPath(), outcome));

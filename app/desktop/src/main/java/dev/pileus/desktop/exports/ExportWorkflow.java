@@ -1,5 +1,6 @@
 package dev.pileus.desktop.exports;
 
+import dev.pileus.base.internal.FileNames;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -40,7 +41,7 @@ final class ExportWorkflow extends FormWorkflow {
         this.subject = subject;
         this.inUse = inUse;
         this.finished = finished;
-        file.set("~" + File.separator + subject.name() + ".tar.gz");
+        file.set("~" + File.separator + FileNames.portable(subject.name() + ".tar.gz"));
         watch(List.of(file, snapshots));
     }
 

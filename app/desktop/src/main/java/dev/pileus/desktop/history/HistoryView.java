@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.model.history.HistoryExport;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryFault;
@@ -25,7 +26,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
@@ -173,8 +173,7 @@ public final class HistoryView {
     }
 
     private static Optional<Path> askForFile(String name) {
-        var dialog = new FileChooser();
-        dialog.setInitialFileName(name);
+        var dialog = FileDialogs.suggesting(name);
         var owner = Window.getWindows().stream().findFirst().orElse(null);
         return Optional.ofNullable(dialog.showSaveDialog(owner)).map(File::toPath);
     }

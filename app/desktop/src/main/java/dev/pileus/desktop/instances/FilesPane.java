@@ -7,6 +7,7 @@ import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.base.Workstation;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.instances.internal.FileTransfer;
@@ -284,15 +285,10 @@ final class FilesPane {
         var name = wanted.getKey();
         if (wanted.getValue().isFolder()) {
             Optional.ofNullable(new DirectoryChooser().showDialog(window))
-                    .ifPresent(place ->
-                            fetch(() ->
-                                    transfer.download(
-                                            path(wanted),
-                                            FileTransfer.inside(place.toPath(), name))));
+                    .ifPresent(place -> fetch(List.of(path(wanted)), place.toPath()));
             return;
         }
-        var chooser = new FileChooser();
-        chooser.setInitialFileName(name);
+        var chooser = FileDialogs.suggesting(name);
         Optional.ofNullable(chooser.showSaveDialog(window))
                 .ifPresent(file -> fetch(path(wanted), file.toPath()));
     }
@@ -302,7 +298,7 @@ final class FilesPane {
     }
 
     private void fetch(Callable<Downloaded> work) {
-        line.transfer("download files", work, done -> line.say(done.summary()), this::failed);
+        line.transfer("download files", work, line::sayDownloaded, this::failed);
     }
 
     private void deleteSelected() {

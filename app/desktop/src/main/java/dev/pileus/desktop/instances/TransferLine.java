@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.instances.internal.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.OptionalLong;
@@ -16,8 +17,10 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /// The status line of the files tab: shows results and the progress of transfers, with a button to
 /// cancel them. Transfers continue when the tab is closed.
@@ -31,7 +34,8 @@ final class TransferLine {
     private final Consumer<? super Throwable> report;
     private final Label said = Widgets.wrapped("");
     private final Button stop;
-    private final HBox node;
+    private final TextArea details = new TextArea();
+    private final VBox node;
 
     /// The lifetime of the running transfers; closing it cancels them all.
     private Lifetime running = new Lifetime();
@@ -60,8 +64,15 @@ final class TransferLine {
         stop.setMinWidth(Region.USE_PREF_SIZE);
         stop.setOnAction(_ -> running.close());
         count(0);
-        node = new HBox(8, said, stop);
-        node.setAlignment(Pos.CENTER_LEFT);
+        var line = new HBox(8, said, stop);
+        line.setAlignment(Pos.CENTER_LEFT);
+        details.setId("files-details");
+        details.setEditable(false);
+        details.setPrefRowCount(5);
+        details.setMinHeight(Region.USE_PREF_SIZE);
+        said.setLabelFor(details);
+        Widgets.show(details, false);
+        node = new VBox(8, line, details);
     }
 
     Node node() {
@@ -79,6 +90,20 @@ final class TransferLine {
 
     void say(Phrase what) {
         said.setText(messages.text(what));
+        Widgets.show(details, false);
+    }
+
+    /// Shows the result of a download. Skipped and renamed files are reported even if the tab is
+    /// closed.
+    void sayDownloaded(Downloaded done) {
+        if (done.isExact()) {
+            say(done.summary());
+            return;
+        }
+        fail(done.summary());
+        var lines = done.details().stream().map(messages::text).toList();
+        details.setText(String.join("\n", lines));
+        Widgets.show(details, true);
     }
 
     /// Shows a failure, and also passes it to `report` if the tab is closed.

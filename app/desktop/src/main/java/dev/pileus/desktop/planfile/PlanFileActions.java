@@ -2,6 +2,7 @@ package dev.pileus.desktop.planfile;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.planfile.AppliedPlans;
@@ -136,14 +137,13 @@ public final class PlanFileActions {
     }
 
     private static Optional<Path> askSystem(Messages messages, String suggested) {
-        var dialog = new FileChooser();
+        var dialog = FileDialogs.suggesting(suggested);
         dialog.getExtensionFilters()
                 .add(
                         new FileChooser.ExtensionFilter(
                                 messages.text("planfile.type"), "*.yaml", "*.yml"));
         dialog.getExtensionFilters()
                 .add(new FileChooser.ExtensionFilter(messages.text("planfile.type.all"), "*"));
-        dialog.setInitialFileName(suggested);
         var owner = Window.getWindows().stream().findFirst().orElse(null);
         return Optional.ofNullable(
                         suggested.isEmpty()

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -12,7 +13,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 
 /// A text in a box, with a button that copies it.
 public final class CopyBox {
@@ -39,8 +39,7 @@ public final class CopyBox {
         save.getStyleClass().add("plain");
         save.setMinWidth(Button.USE_PREF_SIZE);
         save.setOnAction(_ -> {
-            var chooser = new FileChooser();
-            chooser.setInitialFileName(name);
+            var chooser = FileDialogs.suggesting(name);
             Optional.ofNullable(chooser.showSaveDialog(save.getScene().getWindow()))
                     .ifPresent(file -> save.setText(messages.text(saved(file.toPath(), text))));
         });

@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.text.Messages;
@@ -169,8 +170,7 @@ public final class Form {
                 value,
                 Phrase.verbatim(""),
                 window -> {
-                    var chooser = new FileChooser();
-                    chooser.setInitialFileName(new File(value.get()).getName());
+                    var chooser = FileDialogs.suggesting(new File(value.get()).getName());
                     return chooser.showSaveDialog(window);
                 });
     }

@@ -3,6 +3,8 @@ package dev.pileus.desktop.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import com.sun.javafx.scene.input.DragboardHelper;
 import com.sun.javafx.tk.Toolkit;
 import dev.pileus.client.ClientSettings;
@@ -43,6 +45,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.DragEvent;
@@ -205,6 +208,52 @@ class FilesIT {
         assertThat(copy.resolve("empty")).isEmptyFile();
         pane.fetch("/odd/pipe", here.resolve("pipe"));
         awaitSaid("is not a regular file");
+        renamesWhatWindowsCannotHold(pane, cluster);
+    }
+
+    private void renamesWhatWindowsCannotHold(FilesPane pane, RealCluster cluster)
+            throws IOException {
+        var source = Files.createDirectory(rootfs(cluster).resolve("names"));
+        var names =
+                Map.of(
+                        "xt_MARK.h",
+                        "xt_MARK.h",
+                        "xt_mark.h",
+                        "xt_mark (2).h",
+                        "a:b",
+                        "a_b (2)",
+                        "a_b",
+                        "a_b",
+                        "..\\up",
+                        ".._up",
+                        "aux.c",
+                        "_aux.c",
+                        "end.",
+                        "end_",
+                        "D/f",
+                        "D/f",
+                        "d/f",
+                        "d (2)/f");
+        Files.createDirectory(source.resolve("D"));
+        Files.createDirectory(source.resolve("d"));
+        for (var name : names.keySet()) {
+            Files.writeString(source.resolve(name), name);
+        }
+        try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
+            var chosen = windows.getPath("C:\\work");
+            Desktop.act(() -> pane.fetch(List.of("/names"), chosen));
+            awaitSaid("Saved as C:\\work\\names. Renamed");
+            names.forEach(
+                    (name, local) -> assertThat(chosen.resolve("names/" + local)).hasContent(name));
+            assertThat(FxThread.ask(() -> ((TextArea) find("#files-details")).getText()))
+                    .hasLineCount(6)
+                    .contains("/names/xt_mark.h → xt_mark (2).h");
+
+            Desktop.act(() -> pane.fetch(List.of("/names/xt_MARK.h", "/names/xt_mark.h"), chosen));
+            awaitSaid("Saved as C:\\work. Renamed");
+            assertThat(chosen.resolve("xt_MARK.h")).hasContent("xt_MARK.h");
+            assertThat(chosen.resolve("xt_mark (2).h")).hasContent("xt_mark.h");
+        }
     }
 
     private void keepsLocalFiles(FilesPane pane, Path copies) throws IOException {

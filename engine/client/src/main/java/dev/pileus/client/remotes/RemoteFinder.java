@@ -1,5 +1,6 @@
 package dev.pileus.client.remotes;
 
+import dev.pileus.base.internal.FileNames;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.client.remotes.Remote.Authentication;
@@ -241,10 +242,7 @@ final class RemoteFinder {
         /// Returns the path of a remote's certificate file, such as `servercerts/NAME.crt`. Returns
         /// empty if the remote's name, such as `../x`, would lead out of the given directory.
         private static Optional<Path> fileFor(String remote, Path directory, String suffix) {
-            var file = directory.resolve(remote + suffix).normalize();
-            return directory.normalize().equals(file.getParent())
-                    ? Optional.of(file)
-                    : Optional.empty();
+            return FileNames.child(directory.normalize(), remote + suffix);
         }
 
         private static Optional<X509Certificate> read(Path file, Consumer<ConfigProblem> problems) {

@@ -1,24 +1,23 @@
 package dev.pileus.model.instances.internal;
 
-import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /// Copies files and folders between this computer and an instance, and deletes them in the
 /// instance. All transfers block.
@@ -135,14 +134,50 @@ public final class FileTransfer {
     ///
     /// @param missing the skipped paths: symbolic links, pipes, devices, and files that the server
     ///   refused
-    public record Downloaded(Path target, List<String> missing) {
+    /// @param renamed the local name by path in the instance, where the name could not be kept
+    public record Downloaded(Path target, List<String> missing, Map<String, String> renamed) {
+        private static final int NAMED = 5;
+
+        public Downloaded {
+            missing = List.copyOf(missing);
+            renamed = Collections.unmodifiableMap(new TreeMap<>(renamed));
+        }
+
+        /// Returns whether everything arrived under its own name.
+        public boolean isExact() {
+            return missing.isEmpty() && renamed.isEmpty();
+        }
+
         public Phrase summary() {
-            return missing.isEmpty()
-                    ? Phrase.of("instances.files.fetched", target.toString())
+            var saved =
+                    missing.isEmpty()
+                            ? Phrase.of("instances.files.fetched", target.toString())
+                            : Phrase.of(
+                                    "instances.files.fetched.without",
+                                    target.toString(),
+                                    Phrase.firstOf(missing, NAMED, ", "));
+            return renamed.isEmpty()
+                    ? saved
                     : Phrase.of(
-                            "instances.files.fetched.without",
-                            target.toString(),
-                            Phrase.firstOf(missing, 5, ", "));
+                            "instances.files.fetched.renamed",
+                            saved,
+                            Phrase.firstOf(renamings(), NAMED, ", "));
+        }
+
+        /// Returns a line for each skipped or renamed file.
+        public List<Phrase> details() {
+
+            return Stream.concat(
+                            missing.stream()
+                                    .map(path -> Phrase.of("instances.files.skipped", path)),
+                            renamings().stream().map(Phrase::verbatim))
+                    .toList();
+        }
+
+        private List<String> renamings() {
+            return renamed.entrySet().stream()
+                    .map(one -> one.getKey() + " → " + one.getValue())
+                    .toList();
         }
     }
 
@@ -152,33 +187,7 @@ public final class FileTransfer {
     /// @throws FileAlreadyExistsException if the target is a folder, or exists and the source is a
     ///   folder
     public Downloaded download(String wanted, Path target) throws IOException {
-        var source = files.follow(wanted);
-        var entry = files.stat(source);
-        if (entry.filter(found -> files.isSpecial(source, found)).isPresent()) {
-            throw new IOException(source + " is not a regular file");
-        }
-        boolean isFolder = entry.filter(Entry::isFolder).isPresent();
-        if (Files.isDirectory(target) || (isFolder && Files.exists(target))) {
-            throw new FileAlreadyExistsException(target.toString());
-        }
-        var folder = Files.createTempDirectory(target.toAbsolutePath().getParent(), ".pileus-");
-        try {
-            var part = folder.resolve("part");
-            var missing = new ArrayList<String>();
-            if (isFolder) {
-                downloadFolder(source, part, missing);
-            } else {
-                var size = entry.map(Entry::size).orElse(OptionalLong.empty());
-                files.download(source, part, progress.apply(name(target), size));
-                if (entry.isPresent()) {
-                    keepMode(entry.get(), part);
-                }
-            }
-            return new Downloaded(
-                    Files.move(part, target, StandardCopyOption.REPLACE_EXISTING), missing);
-        } finally {
-            DirectoryTree.delete(folder);
-        }
+        return new FileDownload(files, progress).to(wanted, target);
     }
 
     /// Downloads several files or folders into an existing folder.
@@ -186,19 +195,7 @@ public final class FileTransfer {
     /// @throws FileAlreadyExistsException before anything is downloaded, if one of the names is
     ///   taken
     public Downloaded downloadAll(List<String> wanted, Path folder) throws IOException {
-        var targets = new LinkedHashMap<String, Path>();
-        for (var source : wanted) {
-            var target = inside(folder, source.substring(source.lastIndexOf('/') + 1));
-            if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-                throw new FileAlreadyExistsException(target.toString());
-            }
-            targets.put(source, target);
-        }
-        var missing = new ArrayList<String>();
-        for (var target : targets.entrySet()) {
-            missing.addAll(download(target.getKey(), target.getValue()).missing());
-        }
-        return new Downloaded(folder, missing);
+        return new FileDownload(files, progress).into(wanted, folder);
     }
 
     /// Deletes files, and folders recursively, without following symbolic links. Deletes nothing if
@@ -229,59 +226,5 @@ public final class FileTransfer {
             }
             files.delete(path);
         }
-    }
-
-    private void downloadFolder(String source, Path target, List<String> missing)
-            throws IOException {
-        Files.createDirectory(target);
-        for (var entry : files.list(source).entrySet()) {
-            var name = entry.getKey();
-            var place = inside(target, name);
-            if (entry.getValue().isFolder()) {
-                downloadFolder(within(source, name), place, missing);
-            } else if (entry.getValue().type().equals("symlink")
-                    || files.isSpecial(within(source, name), entry.getValue())
-                    || !isDownloaded(within(source, name), entry.getValue(), place)) {
-                missing.add(within(source, name));
-            } else {
-                keepMode(entry.getValue(), place);
-            }
-        }
-    }
-
-    /// Applies the file's mode to the local copy, so that a key stays private and a script
-    /// executable. The owner can always read and write the copy; group and others can never write
-    /// it.
-    private static void keepMode(Entry entry, Path copy) throws IOException {
-        if (entry.mode().matches("[0-7]{1,4}")
-                && copy.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            int mode = Integer.parseInt(entry.mode(), 8);
-            Files.setAttribute(copy, "unix:mode", (mode & 0755) | 0600);
-        }
-    }
-
-    private boolean isDownloaded(String source, Entry entry, Path target) throws IOException {
-        try {
-            files.download(source, target, progress.apply(name(target), entry.size()));
-            return true;
-        } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused) {
-                Files.deleteIfExists(target);
-                return false;
-            }
-            throw failure;
-        }
-    }
-
-    /// Resolves a file name against a local folder. The name comes from the instance and is
-    /// untrusted.
-    ///
-    /// @throws IOException if the result is not a direct child of the folder
-    public static Path inside(Path folder, String name) throws IOException {
-        var place = folder.resolve(name).normalize();
-        if (!folder.normalize().equals(place.getParent())) {
-            throw new IOException("Not a name of a file: " + name);
-        }
-        return place;
     }
 }
