@@ -9,6 +9,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientRoute;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.FirstContact;
+import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
@@ -17,6 +18,7 @@ import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.client.internal.route.SshProblem.Kind;
 import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.cloud.wire.TlsConnection;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -180,6 +182,31 @@ class SshRoutesIT {
         bastion.configureClient(
                 "Host inner.test", "HostName " + knownKey.split(" ", 2)[0], "ProxyJump " + HOST);
         opened(connector.via(Route.parse("ssh://root@inner.test")).open(saved)).close();
+    }
+
+    @Test
+    void takesAnAliasThatWasWrittenForATunnelByHand() throws IOException {
+        bastion.configureClient(
+                "ForkAfterAuthentication yes",
+                "SessionType none",
+                "StdinNull yes",
+                "LogLevel QUIET",
+                "RequestTTY force");
+        opened(connector.open(saved)).close();
+        opened(openSocket(cluster.socket("m1").toString())).close();
+    }
+
+    @Test
+    void carriesTheConnectionsOfCephsServices() throws IOException {
+        var identity =
+                new ClientCertificates(InstantSource.system(), new SecureRandom()).create("test");
+        var tls =
+                TlsConnection.connect(
+                        HostAddress.parse(cluster.member("m1").hostAndPort()),
+                        identity,
+                        route(true));
+        tls.channel().close();
+        assertThat(saved.pin()).contains(tls.peer());
     }
 
     @Test

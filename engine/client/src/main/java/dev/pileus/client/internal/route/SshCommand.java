@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /// Builds the command lines of the system's `ssh` for one host. The user's configuration applies,
@@ -26,6 +27,19 @@ final class SshCommand {
                     "PermitLocalCommand=no",
                     "RemoteCommand=none",
                     "RequestTTY=no");
+
+    /// The options that replace a line of `ssh -G`. Older versions reject some of them, so they are
+    /// given only where needed.
+    private static final Map<String, String> CORRECTIONS =
+            Map.of(
+                    "stricthostkeychecking false",
+                    "StrictHostKeyChecking=accept-new",
+                    "forkafterauthentication yes",
+                    "ForkAfterAuthentication=no",
+                    "sessiontype none",
+                    "SessionType=default",
+                    "stdinnull yes",
+                    "StdinNull=no");
 
     private final SshHost host;
     private final List<String> program;
@@ -57,9 +71,9 @@ final class SshCommand {
         var words = new ArrayList<>(program);
         words.addAll(options);
         OPTIONS.forEach(option -> words.add("-o" + option));
-        if (configuration.contains("stricthostkeychecking false")) {
-            words.add("-oStrictHostKeyChecking=accept-new");
-        }
+        configuration.stream()
+                .filter(CORRECTIONS::containsKey)
+                .forEach(line -> words.add("-o" + CORRECTIONS.get(line)));
         words.addAll(host.arguments());
         return words;
     }
