@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ClientException;
+import dev.pileus.client.ClientRoute;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
+import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
+import dev.pileus.client.Timeouts;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.StockClient;
+import dev.pileus.cloud.wire.TlsConnection;
+import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.store.PortProbe;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -74,6 +80,33 @@ class ConnectorReachTest {
         opened(connector("").open(remote(AUTHORITY.issue(NAME))));
         assertThat(connector("").open(remote(new TestAuthority().issue(NAME))))
                 .isInstanceOf(Opening.CertificateChanged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://", "socks5://"})
+    void aChosenProxyCarriesEveryProtocolAndIsNeverBypassed(String scheme) throws Exception {
+        server.trustEveryClient();
+        try (var proxy = new TestProxy(server.port())) {
+            var route = Route.parse(scheme + TestProxy.CREDENTIALS + "@" + proxy.address());
+            opened(connector("").via(route).open(pinned(NAME)));
+            var tls =
+                    TlsConnection.connect(
+                            new HostAddress(NAME, 9443),
+                            FIRST,
+                            route.forClient(ProxySettings.NONE));
+            tls.channel().close();
+            assertThat(proxy.tunnels()).endsWith(NAME + ":9443");
+
+            var denied = ClientRoute.throughProxy(scheme + "ann:wrong@" + proxy.address());
+            assertThat(
+                            PortProbe.of(
+                                            denied,
+                                            "127.0.0.1:" + server.port(),
+                                            Timeouts.DEFAULT,
+                                            List::of)
+                                    .answers())
+                    .isEmpty();
+        }
     }
 
     @Test
