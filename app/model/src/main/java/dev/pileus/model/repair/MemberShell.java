@@ -2,6 +2,7 @@ package dev.pileus.model.repair;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subprocess;
+import dev.pileus.model.repair.internal.SshArguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
 /// Runs shell commands as root on a member's host, locally or over SSH.
 ///
 /// @param host as the system's `ssh` takes it, options included, e.g. `-p 2222 admin@10.0.1.11`;
-///   empty: this computer
+///   quotes keep spaces; empty: this computer
 public record MemberShell(String host) implements CommandShell {
     /// The exit code of `ssh` when it fails before running the command.
     static final int NO_CONNECTION = 255;
@@ -34,7 +35,7 @@ public record MemberShell(String host) implements CommandShell {
 
     /// Returns a shell for another host, with the same user and options.
     public MemberShell at(String computer) {
-        return new MemberShell(host.strip().replaceFirst("[^\\s@]+$", computer));
+        return new MemberShell(SshArguments.withHost(host, computer));
     }
 
     public boolean isRemote() {
@@ -63,7 +64,7 @@ public record MemberShell(String host) implements CommandShell {
         if (isRemote()) {
             words.add("ssh");
             OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
-            words.addAll(List.of(host.strip().split("\\s+")));
+            words.addAll(SshArguments.split(host));
             words.add(ShellWords.sshArgument(asRoot(command)));
         } else {
             words.addAll(List.of("sh", "-c", asRoot(command)));

@@ -7,6 +7,7 @@ import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.OpenSSHConfig;
 import com.jcraft.jsch.Session;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.model.repair.internal.SshArguments;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class SshClient {
     static MemberShell.Result run(String host, String command, String input) throws IOException {
         var client = new SshClient();
         try {
-            client.read(List.of(host.strip().split("\\s+")));
+            client.read(SshArguments.split(host));
             var session = client.connect();
             try {
                 return run(session, command, input);
@@ -67,10 +68,7 @@ public final class SshClient {
                 case "-i" -> ssh.addIdentity(value);
                 case "-l" -> user = value;
                 case "-p" -> port = Integer.parseInt(value);
-                default ->
-                        throw new IllegalArgumentException(
-                                "Without the program ssh, %s is not understood"
-                                        .formatted(words.get(index)));
+                default -> throw unsupported(words.get(index));
             }
         }
         var last = words.getLast();
@@ -85,6 +83,7 @@ public final class SshClient {
         }
         if (Files.exists(config)) {
             ssh.setConfigRepository(OpenSSHConfig.parseFile(config.toString()));
+            requireDirect();
         }
         var agent = System.getenv("SSH_AUTH_SOCK");
         for (var name : List.of("id_ed25519", "id_ecdsa", "id_rsa")) {
@@ -105,6 +104,22 @@ public final class SshClient {
         session.setServerAliveCountMax(3);
         session.connect((int) TIMEOUT.toMillis());
         return session;
+    }
+
+    /// Refuses a host that is configured to lie behind another. The library ignores that, and would
+    /// log in to the host with the same address on the local network.
+    private void requireDirect() {
+        for (var option : List.of("ProxyJump", "ProxyCommand")) {
+            var value = ssh.getConfigRepository().getConfig(host).getValue(option);
+            if (value != null && !value.equals("none")) {
+                throw unsupported(option);
+            }
+        }
+    }
+
+    private static IllegalArgumentException unsupported(String option) {
+        return new IllegalArgumentException(
+                "Without the program ssh, %s is not understood".formatted(option));
     }
 
     /// Skips a default key that cannot be read, since another key or the agent may be accepted.

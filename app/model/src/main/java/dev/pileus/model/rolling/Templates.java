@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.repair.internal.SshArguments;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
 import java.util.LinkedHashSet;
@@ -92,7 +93,8 @@ final class Templates {
 
     /// Returns whether `ssh` arguments end with a word that is no option.
     static boolean namesHost(String arguments) {
-        return arguments.matches("(?s)(.*\\s)?[^\\s-]\\S*");
+        var words = SshArguments.split(arguments);
+        return !words.isEmpty() && words.getLast().matches("[^-].*");
     }
 
     /// Returns the daemon's state directory on a member's host, unquoted; callers quote it for the

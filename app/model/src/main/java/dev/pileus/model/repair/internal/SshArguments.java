@@ -1,0 +1,38 @@
+package dev.pileus.model.repair.internal;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Splits the options and the destination that a user has typed for `ssh`.
+///
+/// Single and double quotes keep spaces. A backslash is an ordinary character on every platform,
+/// since it separates the folders of Windows. So is a quote without a partner, as in `O'Brien`.
+public final class SshArguments {
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+    private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|\\S)++");
+
+    private SshArguments() {}
+
+    public static List<String> split(String typed) {
+        return WORD.matcher(typed).results().map(word -> unquoted(word.group())).toList();
+    }
+
+    /// Returns the host that the last word names, without the user.
+    public static String host(String typed) {
+        var words = split(typed);
+        var last = words.isEmpty() ? "" : words.getLast();
+        return last.substring(last.lastIndexOf('@') + 1);
+    }
+
+    /// Replaces the host, and keeps the options and the user as they were typed.
+    public static String withHost(String typed, String host) {
+        return typed.strip().replaceFirst("[^\\s@\"']+(?=[\"']?$)", Matcher.quoteReplacement(host));
+    }
+
+    private static String unquoted(String word) {
+        return QUOTED.matcher(word)
+                .replaceAll(part ->
+                        Matcher.quoteReplacement(word.substring(part.start() + 1, part.end() - 1)));
+    }
+}
