@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.repair.internal.HostRoute;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.internal.HostSettings;
@@ -82,6 +83,10 @@ final class HostsCommand extends RunnerCommand {
                 .forEach((member, host) ->
                         invocation.println(
                                 Phrase.of("services.cli.exception", member, words(host))));
+        new HostRoute(cluster.connection().route())
+                .jump()
+                .ifPresent(host ->
+                        invocation.println(Phrase.of("services.cli.jump", host.toString())));
         invocation.println(Phrase.of("services.cli.directory", after.stateDirectory()));
         invocation.println(Phrase.of("services.cli.used", listed(HostStatements.subjects(image))));
         invocation.println(Phrase.of("services.cli.elsewhere", listed(after.elsewhere())));

@@ -147,7 +147,7 @@ final class OpenCluster implements AutoCloseable {
         joins.offer();
         new MarkActions(context, services).offer();
         new PlanFileActions(context, services).offer();
-        RepairActions.offer(context, services.time());
+        RepairActions.offer(context, services.book().directory(), services.time());
         CertificateActions.offer(context, services);
         new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
         shell.views().add(map.view(), lifetime);

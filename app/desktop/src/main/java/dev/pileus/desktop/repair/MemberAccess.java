@@ -4,12 +4,18 @@ import dev.pileus.api.Product;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.repair.MemberShell;
+import dev.pileus.model.repair.CommandShell;
+import dev.pileus.model.repair.internal.HostRoute;
+import dev.pileus.model.repair.internal.SshArguments;
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.rolling.internal.MemberPlaceholders;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.Observable;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -22,6 +28,14 @@ final class MemberAccess {
 
     private final Server server;
     private final List<Endpoint> endpoints;
+    final HostRoute route;
+    private Optional<HostSettings> saved = Optional.empty();
+
+    /// The last proposals, by which a field that the user has edited is recognised.
+    private String proposedHost = "";
+
+    private String proposedDirectory = "";
+    private Way proposedWay = Way.HERE;
 
     /// The title of the selected server product, one of [#PRODUCTS].
     final StringProperty product = new SimpleStringProperty();
@@ -44,9 +58,10 @@ final class MemberAccess {
         BY_HAND
     }
 
-    MemberAccess(ClusterConnection connection) {
-        this.server = connection.server();
-        this.endpoints = connection.api().endpoints();
+    MemberAccess(Server server, List<Endpoint> endpoints, HostRoute route) {
+        this.server = server;
+        this.endpoints = endpoints;
+        this.route = route;
         product.set(guess(server.product(), endpoints.getFirst()).title());
         product.addListener(_ -> propose());
         propose();
@@ -57,7 +72,15 @@ final class MemberAccess {
     }
 
     boolean isComplete() {
-        return way.get() != Way.SSH || !host.get().isBlank();
+        return !needsMember() && (way.get() != Way.SSH || !host.get().isBlank());
+    }
+
+    /// Returns whether a field in use still has a placeholder of the saved host access.
+    boolean needsMember() {
+        return way.get() != Way.BY_HAND
+                && MemberPlaceholders.PLACEHOLDER
+                        .matcher(directory.get() + (way.get() == Way.SSH ? host.get() : ""))
+                        .find();
     }
 
     /// Returns the reported product or, if the server has never responded, guesses it from the
@@ -82,16 +105,81 @@ final class MemberAccess {
     private void propose() {
         var usual = AdminCommands.usual(product());
         admin.set(usual.admin());
-        directory.set(usual.stateDirectory());
+
         stop.set(usual.stop());
         start.set(usual.start());
-        switch (endpoints.getFirst()) {
-            case Endpoint.Unix(var socket) -> directory.set(usual.behind(socket).stateDirectory());
-            case Endpoint.Https _ -> {
-                way.set(Way.SSH);
-                host.set(hosts().getFirst());
-            }
+        if (saved.isEmpty()) {
+            proposeFromEndpoint(usual);
         }
+    }
+
+    private void proposeFromEndpoint(AdminCommands usual) {
+        directory.set(usual.stateDirectory());
+        if (route.route() instanceof Route.MemberSocket(var login, var socket)) {
+            way.set(Way.SSH);
+            host.set(String.join(" ", login.arguments()));
+            if (!socket.isEmpty() && !socket.startsWith("/run/")) {
+                directory.set(socket.substring(0, socket.lastIndexOf('/')));
+            }
+        } else if (endpoints.getFirst() instanceof Endpoint.Unix(var socket)) {
+            directory.set(usual.behind(socket).stateDirectory());
+        } else {
+            way.set(Way.SSH);
+            host.set(hosts().getFirst());
+        }
+        proposedWay = way.get();
+        proposedHost = host.get();
+        proposedDirectory = directory.get();
+    }
+
+    /// Takes over the cluster's saved host access. A socket's own host stays proposed until a
+    /// member is chosen.
+    void adopt(HostSettings settings, List<DatabaseMember> members) {
+        saved = Optional.of(settings);
+        if (endpoints.getFirst() instanceof Endpoint.Https first) {
+            var name =
+                    members.stream()
+                            .filter(one ->
+                                    HostAddress.tryParse(one.url())
+                                            .equals(Optional.of(first.address())))
+                            .map(DatabaseMember::name)
+                            .findFirst()
+                            .orElse("");
+            proposeSaved(settings, new MemberPlaceholders(name, first.address().toString()));
+        } else if (route.jump().isPresent()) {
+            proposeDirectory(
+                    settings, new MemberPlaceholders(server.environment().serverName(), ""));
+        }
+    }
+
+    private void proposeSaved(HostSettings settings, MemberPlaceholders values) {
+        proposeDirectory(settings, values);
+        if (!settings.reachesHosts()
+                || way.get() != proposedWay
+                || !host.get().equals(proposedHost)) {
+            return;
+        }
+        var access = settings.access().of(values.name());
+        proposedWay =
+                switch (access.way()) {
+                    case SSH -> Way.SSH;
+                    case THIS_COMPUTER -> Way.HERE;
+                    case BY_HAND -> Way.BY_HAND;
+                };
+        proposedHost = filled(access.destination(), values);
+        way.set(proposedWay);
+        host.set(proposedHost);
+    }
+
+    private void proposeDirectory(HostSettings settings, MemberPlaceholders values) {
+        if (directory.get().equals(proposedDirectory)) {
+            proposedDirectory = filled(settings.stateDirectory(), values);
+            directory.set(proposedDirectory);
+        }
+    }
+
+    private static String filled(String template, MemberPlaceholders values) {
+        return values.arePlainIn(template) ? values.fill(template) : template;
     }
 
     /// Suggests SSH destinations, one per host of the HTTPS endpoints.
@@ -119,14 +207,27 @@ final class MemberAccess {
                 start.get().strip());
     }
 
-    MemberShell shell() {
-        return new MemberShell(way.get() == Way.SSH ? host.get().strip() : "");
+    /// Returns the shells of other hosts, with the user and options typed so far.
+    Function<HostAddress, CommandShell> shells() {
+        var typed = host.get();
+        return address -> route.shell(SshArguments.withHost(typed, address.host()));
     }
 
-    /// Proposes a member's host as the SSH destination, with the user and options typed so far.
+    CommandShell shell() {
+        return route.shell(way.get() == Way.SSH ? host.get().strip() : "");
+    }
+
+    /// Proposes a member's saved host access, or else its address with the user and options typed
+    /// so far.
     void aimAt(DatabaseMember chosen) {
-        var typed = new MemberShell(host.get().isBlank() ? "root@localhost" : host.get());
+        boolean edited = !host.get().equals(proposedHost);
+        var typed = host.get().isBlank() ? "root@localhost" : host.get();
         HostAddress.tryParse(chosen.url())
-                .ifPresent(address -> host.set(typed.at(address.host()).host()));
+                .ifPresent(address -> host.set(SshArguments.withHost(typed, address.host())));
+        if (!edited) {
+            proposedHost = host.get();
+        }
+        saved.ifPresent(settings ->
+                proposeSaved(settings, new MemberPlaceholders(chosen.name(), chosen.url())));
     }
 }

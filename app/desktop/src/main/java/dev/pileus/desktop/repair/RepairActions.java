@@ -4,9 +4,15 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
 /// Offers to repair the database of the open cluster.
@@ -15,7 +21,18 @@ public final class RepairActions {
 
     /// Registers the repair action for the lifetime of the connection; it is available even if no
     /// member responds.
-    public static void offer(ClusterContext context, InstantSource time) {
+    public static void offer(ClusterContext context, Path directory, InstantSource time) {
+        Supplier<HostInquiry> hosts =
+                () -> RollingRunner.hosts(context.connection(), directory, time);
+        Function<Consumer<StepPlan>, RepairWorkflow> wizard =
+                done ->
+                        new RepairWorkflow(
+                                        context.cluster().image(),
+                                        context.connection(),
+                                        time,
+                                        context.tasks(),
+                                        done)
+                                .adopting(hosts, context.lifetime());
         context.offer(
                 Action.of(
                         ClusterStatus.REPAIR,
@@ -24,13 +41,7 @@ public final class RepairActions {
                         Entity.Console.class::isInstance,
                         _ ->
                                 context.<StepPlan>ask(
-                                        done ->
-                                                new RepairWorkflow(
-                                                        context.cluster().image(),
-                                                        context.connection(),
-                                                        time,
-                                                        context.tasks(),
-                                                        done),
+                                        wizard::apply,
                                         plan ->
                                                 context.plans()
                                                         .propose(

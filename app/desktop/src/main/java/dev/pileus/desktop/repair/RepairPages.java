@@ -147,6 +147,15 @@ final class RepairPages {
     /// Adds the fields for the state directory and commands, for installations that differ from the
     /// usual packages.
     private Form commands(Form form) {
+        form.changing(
+                "repair-placeholder",
+                () ->
+                        workflow.access.needsMember()
+                                ? Optional.of(form().note(Phrase.of("repair.placeholder")).node())
+                                : Optional.empty(),
+                workflow.access.way,
+                workflow.access.host,
+                workflow.access.directory);
         field(form, "directory", workflow.access.directory);
         field(form, "admin", workflow.access.admin);
         field(form, "stop", workflow.access.stop);

@@ -22,6 +22,8 @@ import dev.pileus.model.repair.NewAddresses;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.repair.RaftNodeRemoval;
 import dev.pileus.model.repair.Recipe;
+import dev.pileus.model.repair.internal.HostRoute;
+import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.beans.property.ObjectProperty;
@@ -99,7 +102,11 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         this.cluster = cluster;
         this.tasks = tasks;
         this.route = connection.api().route();
-        this.access = new MemberAccess(connection);
+        this.access =
+                new MemberAccess(
+                        connection.server(),
+                        connection.api().endpoints(),
+                        new HostRoute(connection.route()));
         this.time = time;
         this.finished = finished;
         this.diagnosis =
@@ -137,6 +144,19 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         shown.follow(cluster, image -> update(diagnosis.get().with(image)));
         lookWhoAnswers(shown);
         return new RepairPages(this, messages, shown).open(page);
+    }
+
+    /// Reads the cluster's host access in the background, and fills it in.
+    RepairWorkflow adopting(Supplier<HostInquiry> hosts, Lifetime lifetime) {
+        tasks.start(
+                "read host settings",
+                lifetime,
+                () -> hosts.get().known(),
+                known ->
+                        known.ifPresent(
+                                settings -> access.adopt(settings, diagnosis.get().members())),
+                failure -> fail(WizardError.unexpected(failure)));
+        return this;
     }
 
     private void update(Diagnosis newer) {
@@ -205,9 +225,9 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
             case Page.Choose(var inspected) -> follow(inspected);
             case Page.Move(var inspected) ->
                     finished.accept(
-                            AddressChange.bySsh(
+                            new AddressChange(
                                     wanted(inspected),
-                                    access.shell(),
+                                    access.shells(),
                                     inspected.commands(),
                                     copy()));
             case Page.ByHand() -> {

@@ -2,6 +2,7 @@ package dev.pileus.model.repair;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subprocess;
+import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.model.repair.internal.SshArguments;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.List;
 ///   quotes keep spaces; empty: this computer
 public record MemberShell(String host) implements CommandShell {
     /// The exit code of `ssh` when it fails before running the command.
-    static final int NO_CONNECTION = 255;
+    public static final int NO_CONNECTION = 255;
 
     /// Disables password prompts, which cannot be answered, and aborts after 15 s without a
     /// response from the host.
@@ -62,7 +63,7 @@ public record MemberShell(String host) implements CommandShell {
     public Result run(String command, String input) throws IOException, InterruptedException {
         var words = new ArrayList<String>();
         if (isRemote()) {
-            words.add("ssh");
+            words.addAll(SshTunnel.program());
             OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
             words.addAll(SshArguments.split(host));
             words.add(ShellWords.sshArgument(asRoot(command)));

@@ -60,7 +60,8 @@ public final class RollingRunner implements RollingControl {
             Supplier<ClusterImage> watched) {
         var store = RunStore.of(directory, connection);
         var cluster = new ApiClusterAccess(connection, store, time, watched);
-        return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
+        return new RollingRunner(
+                store, cluster, new ShellHosts(connection.route()), time, ShellHosts::thisUser);
     }
 
     /// Returns the saved settings of a connection's hosts, and the way to ask them. Not API.

@@ -75,7 +75,11 @@ record SavedHosts(ClusterConnection connection, RunStore store, InstantSource ti
                 usual.with(settings.access())
                         .with(usual.commands().withStateDirectory(settings.stateDirectory()));
         return new IdentifiedHosts(
-                        new ShellHosts(), request, image, List.of(), connection::cephServices)
+                        new ShellHosts(connection.route()),
+                        request,
+                        image,
+                        List.of(),
+                        connection::cephServices)
                 .ask(members, _ -> true, time);
     }
 }

@@ -1,9 +1,11 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.CommandShell;
 import dev.pileus.model.repair.MemberShell;
 import dev.pileus.model.repair.OwnAddress;
+import dev.pileus.model.repair.internal.HostRoute;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
@@ -29,8 +31,8 @@ final class ShellHosts implements HostRunner {
     private final Function<String, CommandShell> shells;
     private final Duration patience;
 
-    ShellHosts() {
-        this(MemberShell::new, PATIENCE);
+    ShellHosts(Route route) {
+        this(new HostRoute(route)::shell, PATIENCE);
     }
 
     /// Creates a runner that gives up on a shell command after `patience`.

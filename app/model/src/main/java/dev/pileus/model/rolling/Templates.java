@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.client.HostAddress;
 import dev.pileus.model.repair.internal.SshArguments;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.internal.MemberPlaceholders;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,12 +14,6 @@ import java.util.regex.Pattern;
 /// Fills a member's name and address into commands and ssh destinations. Both come from the
 /// cluster, so neither may become shell syntax or an option.
 final class Templates {
-    private static final String MEMBER = "{member}";
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(member|address)}");
-
-    /// Matches values that need no shell quoting and cannot be taken for an option.
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_:][A-Za-z0-9_.:-]*");
-
     /// Matches programs such as `eval`, `ssh` and `sh`, which would interpret a quoted argument as
     /// code.
     private static final Pattern INTERPRETER =
@@ -33,11 +27,11 @@ final class Templates {
     static String command(String template, MemberRun member) {
         var variables = new LinkedHashSet<String>();
         var command =
-                PLACEHOLDER
+                MemberPlaceholders.PLACEHOLDER
                         .matcher(template)
                         .replaceAll(found -> {
-                            var value = value(found.group(), member);
-                            if (isPlain(value)) {
+                            var value = fill(found.group(), member);
+                            if (hasPlainValues(found.group(), member)) {
                                 return value;
                             }
                             var name = "PILEUS_" + found.group(1).toUpperCase(Locale.ROOT);
@@ -74,10 +68,7 @@ final class Templates {
     }
 
     static boolean hasPlainValues(String template, MemberRun member) {
-        return PLACEHOLDER
-                .matcher(template)
-                .results()
-                .allMatch(found -> isPlain(value(found.group(), member)));
+        return new MemberPlaceholders(member.name(), member.url()).arePlainIn(template);
     }
 
     /// Returns the `ssh` arguments for a member; empty if they name no host, or a filled-in value
@@ -104,18 +95,6 @@ final class Templates {
     }
 
     private static String fill(String template, MemberRun member) {
-        return PLACEHOLDER
-                .matcher(template)
-                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(), member)));
-    }
-
-    private static String value(String placeholder, MemberRun member) {
-        return placeholder.equals(MEMBER)
-                ? member.name()
-                : HostAddress.tryParse(member.url()).map(HostAddress::host).orElse("");
-    }
-
-    private static boolean isPlain(String value) {
-        return PLAIN.matcher(value).matches();
+        return new MemberPlaceholders(member.name(), member.url()).fill(template);
     }
 }

@@ -18,6 +18,11 @@ public final class SshArguments {
         return WORD.matcher(typed).results().map(word -> unquoted(word.group())).toList();
     }
 
+    /// Returns a text that [#split] reads as this one word.
+    static String quoted(String word) {
+        return "'" + word.replace("'", "'\"'\"'") + "'";
+    }
+
     /// Returns the host that the last word names, without the user.
     public static String host(String typed) {
         var words = split(typed);

@@ -16,6 +16,11 @@ public interface HostInquiry {
     /// Returns the saved settings, or else the host access of the last run, or else none.
     HostSettings settings();
 
+    /// Returns the saved settings, or else those of the last run if it has reached the hosts.
+    default Optional<HostSettings> known() {
+        return saved().or(() -> Optional.of(settings()).filter(HostSettings::reachesHosts));
+    }
+
     /// Saves the settings, or throws `RollingRunner.RefusedException`.
     void save(HostSettings settings);
 
