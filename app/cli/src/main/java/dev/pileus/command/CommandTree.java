@@ -21,7 +21,11 @@ public final class CommandTree {
                         option(
                                 "--connect",
                                 "TARGET",
-                                "open a saved connection, a remote, https://HOST:PORT or unix:PATH"),
+                                "open a saved connection, a remote, https://HOST:PORT, ssh://USER@HOST or unix:PATH"),
+                        option(
+                                "--via",
+                                "ROUTE",
+                                "go through the bastion ssh://USER@HOST or a proxy URL, or direct"),
                         option(
                                 "--token",
                                 "TOKEN",

@@ -11,6 +11,7 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -33,8 +34,17 @@ public final class ConnectOptions {
             converter = TargetText.class,
             order = -3,
             description =
-                    "a saved connection, a remote of the incus or lxc client, https://HOST:PORT or unix:PATH")
+                    "a saved connection, a remote of the incus or lxc client, https://HOST:PORT, ssh://USER@HOST or unix:PATH")
     private @Nullable Target target;
+
+    @Option(
+            names = "--via",
+            paramLabel = "ROUTE",
+            converter = RouteText.class,
+            order = 799,
+            description =
+                    "go through the bastion ssh://USER@HOST or a proxy URL, or direct; saved with --token")
+    private @Nullable Route route;
 
     @Option(
             names = "--token",
@@ -98,7 +108,7 @@ public final class ConnectOptions {
         Opening opening;
         try {
             opening =
-                    new CommandLineLogin(connector, book)
+                    new CommandLineLogin(routed(connector, found.connection()), book)
                             .open(
                                     found.connection(),
                                     Optional.ofNullable(token),
@@ -113,6 +123,17 @@ public final class ConnectOptions {
         var remote =
                 found.origin() == Resolution.Origin.STOCK_REMOTE ? found.connection().name() : "";
         return new ConnectedCluster(connection, remote, connector, book);
+    }
+
+    /// Applies `--via` to one connection. Other clusters keep their saved routes.
+    private Connector routed(Connector connector, SavedConnection connection) {
+        if (route == null) {
+            return connector;
+        }
+        if (!Route.canBeChosenFor(connection.endpoints())) {
+            throw new CommandFailure(Phrase.of("opening.viaSocket"), CommandFailure.USAGE);
+        }
+        return connector.via(route);
     }
 
     static Resolution.Found found(Invocation invocation, Connector connector, Target wanted) {
@@ -145,6 +166,17 @@ public final class ConnectOptions {
                         new ClientCertificates(invocation.clock(), new SecureRandom()),
                         OwnIdentity.userAtHost());
         return new Connector(book, invocation.environment().remotes(), own, invocation.clock());
+    }
+
+    static final class RouteText implements ITypeConverter<Route> {
+        @Override
+        public Route convert(String text) {
+            try {
+                return Route.parse(text);
+            } catch (IllegalArgumentException wrong) {
+                throw new TypeConversionException(wrong.getMessage());
+            }
+        }
     }
 
     static final class TargetText implements ITypeConverter<Target> {

@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Language;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,9 @@ final class CommandLineOptions {
             Usage: pileus [console] [OPTION...]
             A desktop console for LXD and Incus clusters.
 
-              --connect TARGET    Open a saved connection, a remote, https://HOST:PORT or unix:PATH.
+              --connect TARGET    Open a saved connection, a remote, https://HOST:PORT,
+                                  ssh://USER@HOST or unix:PATH.
+              --via ROUTE         Go through the bastion ssh://USER@HOST or a proxy URL, or direct.
               --token TOKEN       Become trusted with this token first, and save the connection.
               --passphrase-file FILE
                                   Read the passphrase of the client key from this file.
@@ -45,7 +48,16 @@ final class CommandLineOptions {
                     + " pileus; use --connect TARGET to open a cluster";
 
     private static final List<String> WITH_VALUE =
-            List.of("connect", "token", "passphrase-file", "lang", "theme", "size", "shot", "dump");
+            List.of(
+                    "connect",
+                    "via",
+                    "token",
+                    "passphrase-file",
+                    "lang",
+                    "theme",
+                    "size",
+                    "shot",
+                    "dump");
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{2,4})x([1-9]\\d{2,4})");
 
     private final CommandLine line;
@@ -110,7 +122,7 @@ final class CommandLineOptions {
                     "--" + name + " is given twice");
         }
         // Calls the getters to validate their options: each throws if its value is invalid.
-        List.<Runnable>of(this::target, this::language, this::theme, this::size)
+        List.<Runnable>of(this::target, this::route, this::language, this::theme, this::size)
                 .forEach(Runnable::run);
     }
 
@@ -120,6 +132,7 @@ final class CommandLineOptions {
                 !captures() || connects || socketFromStdin(),
                 "--shot and --dump need --connect TARGET");
         require(!(socketFromStdin() && connects), "--sandbox and --connect exclude each other");
+        require(route().isEmpty() || connects, "--via needs --connect TARGET");
         require(token().isEmpty() || connects, "--token needs --connect TARGET");
         require(passphraseFile().isEmpty() || connects, "--passphrase-file needs --connect TARGET");
     }
@@ -143,6 +156,11 @@ final class CommandLineOptions {
 
     Optional<Target> target() {
         return value("connect").map(Target::parse);
+    }
+
+    /// Returns the route to take instead of the saved one.
+    Optional<Route> route() {
+        return value("via").map(Route::parse);
     }
 
     /// Whether standard input will name the unix socket to open.

@@ -174,7 +174,7 @@ final class Console {
         }
         first.ifPresent(start -> {
             if (start instanceof Startup.Start.Ask(var target)) {
-                connections.open(target);
+                connections.open(target, options.route());
             }
         });
         current.filter(_ -> options.captures())

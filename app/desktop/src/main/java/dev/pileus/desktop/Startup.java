@@ -7,6 +7,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 
@@ -45,10 +46,13 @@ final class Startup {
         if (!(resolution instanceof Resolution.Found(var connection, var origin))) {
             throw new StartException(texts.of(resolution));
         }
+        if (options.route().isPresent() && !Route.canBeChosenFor(connection.endpoints())) {
+            throw new StartException(messages.text("opening.viaSocket"));
+        }
         Opening opening;
         try {
             opening =
-                    new CommandLineLogin(services.connector(), services.book())
+                    new CommandLineLogin(services.connector(options.route()), services.book())
                             .open(connection, token, options.passphraseFile());
         } catch (CommandLineLogin.LoginException failed) {
             throw new StartException(messages.text(failed.words()));

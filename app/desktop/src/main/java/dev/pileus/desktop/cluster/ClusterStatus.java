@@ -7,6 +7,7 @@ import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.internal.OwnWork;
@@ -139,11 +140,7 @@ public final class ClusterStatus {
                 lost.trouble() instanceof Trouble.NoAnswer && image.members().size() > 1
                         ? Phrase.of("status.link.silent", brief)
                         : brief;
-        boolean inDatabase =
-                switch (lost.trouble()) {
-                    case Trouble.NoLeader _, Trouble.NoAnswer _, Trouble.Unreachable _ -> true;
-                    default -> false;
-                };
+        boolean inDatabase = Troubles.mayNeedRepair(lost.trouble());
         var loss = Phrase.of("status.link.lost", lost.since(), why);
         var text =
                 OwnWork.of(image)

@@ -12,6 +12,7 @@ import dev.pileus.model.repair.internal.HostRoute;
 import dev.pileus.model.repair.internal.SshArguments;
 import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.rolling.internal.MemberPlaceholders;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -118,9 +119,7 @@ final class MemberAccess {
         if (route.route() instanceof Route.MemberSocket(var login, var socket)) {
             way.set(Way.SSH);
             host.set(String.join(" ", login.arguments()));
-            if (!socket.isEmpty() && !socket.startsWith("/run/")) {
-                directory.set(socket.substring(0, socket.lastIndexOf('/')));
-            }
+            directory.set(usual.behind(Path.of(socket)).stateDirectory());
         } else if (endpoints.getFirst() instanceof Endpoint.Unix(var socket)) {
             directory.set(usual.behind(socket).stateDirectory());
         } else {

@@ -1,12 +1,15 @@
 package dev.pileus.desktop.wizards.connect;
 
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Introduction;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
@@ -27,7 +30,22 @@ final class ConnectErrors {
 
     static WizardError of(Opening.Failed failed) {
         var server = ConnectionNames.addressOf(failed.connection());
-        return say(kind(failed.trouble()), server, failed.trouble().words());
+        var trouble = failed.trouble();
+        return Troubles.ofSsh(trouble)
+                .map(problem ->
+                        new WizardError(
+                                headline(problem, server),
+                                "",
+                                new Phrase.Told(messages ->
+                                        new OpeningTexts(messages).of(server, trouble))))
+                .orElseGet(() -> say(kind(trouble), server, trouble.words()));
+    }
+
+    private static Phrase headline(SshProblem problem, String server) {
+
+        return Phrase.of(
+                problem.kind().isOfRoute() ? "connect.fail.network" : "connect.fail.daemon",
+                server);
     }
 
     /// Describes a failure to open a known cluster. Offers repair if it is unreachable or has no
@@ -36,15 +54,13 @@ final class ConnectErrors {
     /// @param repair opens the cluster although it does not answer
     static WizardError ofKnown(Opening.Failed failed, Runnable repair) {
         var error = of(failed);
-        return switch (failed.trouble()) {
-            case Trouble.Unreachable _, Trouble.NoAnswer _, Trouble.NoLeader _ ->
-                    new WizardError(
-                            error.headline(),
-                            error.words(),
-                            error.advice(),
-                            Optional.of(new Remedy(Phrase.of("repair.do"), repair)));
-            default -> error;
-        };
+        return Troubles.mayNeedRepair(failed.trouble())
+                ? new WizardError(
+                        error.headline(),
+                        error.words(),
+                        error.advice(),
+                        Optional.of(new Remedy(Phrase.of("repair.do"), repair)))
+                : error;
     }
 
     static WizardError stillNotTrusted(SavedConnection connection) {

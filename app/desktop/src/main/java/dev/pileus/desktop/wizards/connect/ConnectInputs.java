@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.time.InstantSource;
@@ -20,7 +21,13 @@ final class ConnectInputs {
         FOUND,
         ADDRESS,
         TOKEN,
-        SOCKET
+        SOCKET,
+        SSH;
+
+        /// Returns false for a socket, whose address decides the route.
+        boolean takesRoute() {
+            return this != SOCKET && this != SSH;
+        }
     }
 
     /// How the console's certificate is added to the server's trust store.
@@ -68,6 +75,11 @@ final class ConnectInputs {
 
     final StringProperty socket = new SimpleStringProperty("");
 
+    /// The login on a member, optionally followed by the path of its socket.
+    final StringProperty ssh = new SimpleStringProperty("");
+
+    final RouteInputs route = new RouteInputs();
+
     /// The fingerprint that the user has pasted, for comparison with that of the certificate that
     /// the server presents.
     final StringProperty expected = new SimpleStringProperty("");
@@ -96,6 +108,10 @@ final class ConnectInputs {
                 address,
                 token,
                 socket,
+                ssh,
+                route.kind,
+                route.proxy,
+                route.bastion,
                 expected,
                 introduction,
                 trustToken,
@@ -114,11 +130,14 @@ final class ConnectInputs {
     /// Returns whether the input specifies a server, as far as can be checked without contacting
     /// it.
     boolean nameServer() {
+        if (way.get().takesRoute() && !route.isComplete()) {
+            return false;
+        }
         return switch (way.get()) {
             case FOUND -> offer.get().filter(Offer::usable).isPresent();
             case ADDRESS -> !address.get().isBlank() && isEndpoint(address.get());
             case TOKEN -> readToken() instanceof TokenReading.Usable;
-            case SOCKET -> isEndpoint(socketAddress());
+            case SOCKET, SSH -> isEndpoint(socketAddress());
         };
     }
 
@@ -140,7 +159,14 @@ final class ConnectInputs {
     }
 
     String socketAddress() {
-        return "unix:" + socket.get().strip();
+        return way.get() == Way.SSH
+                ? RouteInputs.sshAddress(ssh.get().strip())
+                : "unix:" + socket.get().strip();
+    }
+
+    /// Returns the route to take instead of the saved one.
+    Optional<Route> chosenRoute() {
+        return way.get().takesRoute() ? route.chosen() : Optional.empty();
     }
 
     /// Returns an error message if the address is invalid; empty if it is valid or blank.

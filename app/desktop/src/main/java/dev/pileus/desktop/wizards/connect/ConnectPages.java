@@ -8,6 +8,8 @@ import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -37,11 +39,7 @@ final class ConnectPages {
     Node open(ConnectPage page) {
         return switch (page) {
             case ConnectPage.Choose _ -> choose();
-            case ConnectPage.Reach(var connection) ->
-                    form().heading(
-                                    Phrase.of("connect.reach", connection.name()),
-                                    Phrase.verbatim(ConnectionNames.addressesOf(connection)))
-                            .node();
+            case ConnectPage.Reach(var connection) -> reach(connection);
             case ConnectPage.Unlock unlock -> unlock(unlock);
             case ConnectPage.Compare compare ->
                     new FingerprintPages(workflow, messages, lifetime).compare(compare);
@@ -54,6 +52,21 @@ final class ConnectPages {
 
     private Form form() {
         return new Form(messages, lifetime);
+    }
+
+    private Node reach(SavedConnection connection) {
+        var form =
+                form().heading(
+                                Phrase.of("connect.reach", connection.name()),
+                                Phrase.verbatim(ConnectionNames.addressesOf(connection)));
+        return (Route.canBeChosenFor(connection.endpoints()) ? inputs.route.addTo(form) : form)
+                .node();
+    }
+
+    private Note sshNote() {
+        return inputs.ssh.get().isBlank() || inputs.nameServer()
+                ? Note.neutral("connect.ssh.note")
+                : new Note(Tone.DANGER, Phrase.of("connect.route.bastion.bad"));
     }
 
     private Node choose() {
@@ -76,6 +89,12 @@ final class ConnectPages {
                 form().section(Phrase.of("connect.socket.path"))
                         .code("connect-socket", inputs.socket, Phrase.of("connect.socketExample"))
                         .note(Phrase.of("connect.socket.usual"));
+        var ssh =
+                form().section(Phrase.of("connect.route.bastion.field"))
+                        .code("connect-ssh", inputs.ssh, Phrase.verbatim("admin@node1.example.com"))
+                        .note(this::sshNote, inputs.ssh, inputs.way);
+        var route = inputs.route.addTo(form()).node();
+        lifetime.follow(inputs.way, way -> Widgets.show(route, way.takesRoute()));
         return form().heading(Phrase.of("connect.choose"), this::explainWay, inputs.way)
                 .choice(
                         inputs.way,
@@ -83,7 +102,9 @@ final class ConnectPages {
                                 way(ConnectInputs.Way.FOUND, found),
                                 way(ConnectInputs.Way.ADDRESS, address),
                                 way(ConnectInputs.Way.TOKEN, token),
-                                way(ConnectInputs.Way.SOCKET, socket)))
+                                way(ConnectInputs.Way.SOCKET, socket),
+                                way(ConnectInputs.Way.SSH, ssh)))
+                .add(route)
                 .node();
     }
 
@@ -138,6 +159,8 @@ final class ConnectPages {
                 new Fact(
                         "connect.name.answering",
                         Phrase.verbatim(server.environment().serverName())));
+        RouteInputs.describe(page.cluster().route())
+                .ifPresent(route -> facts.add(new Fact("connect.route", route)));
         connection
                 .pin()
                 .ifPresent(pin ->

@@ -7,6 +7,7 @@ import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The dependencies needed to open and save connections.
@@ -44,6 +46,11 @@ public record ConnectServices(
                 new OwnIdentity(directory, new ClientCertificates(time, new SecureRandom()), self);
         return new ConnectServices(
                 new Connector(book, remotes, own, time), book, own, remotes, time, self);
+    }
+
+    /// Returns the connector for a route that the user has chosen, or else for the saved routes.
+    public Connector connector(Optional<Route> chosen) {
+        return chosen.map(connector::via).orElse(connector);
     }
 
     /// Saves a connection with all member addresses, under a name that no other cluster uses.

@@ -6,6 +6,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.connect.ConnectWorkflow.Result;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;
 
@@ -43,13 +44,18 @@ final class ConnectWizard {
 
     /// Opens a saved connection or client remote; shows the wizard only if that is slow or needs
     /// the user's input.
-    void open(SavedConnection connection) {
+    void open(SavedConnection connection, Route route) {
         var lifetime = begin();
         var wait = shell.await(Phrase.of("connect.wait.open", connection.name()));
         lifetime.atEnd(wait::close);
         var workflow =
                 ConnectWorkflow.opening(
-                        connection, services, remotes, tasks, result -> end(lifetime, result));
+                        connection,
+                        route,
+                        services,
+                        remotes,
+                        tasks,
+                        result -> end(lifetime, result));
         lifetime.follow(
                 workflow.state(),
                 state -> {

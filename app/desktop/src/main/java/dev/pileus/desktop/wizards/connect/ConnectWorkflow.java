@@ -15,14 +15,15 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +76,14 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     /// e.g. in the cluster picker.
     static ConnectWorkflow opening(
             SavedConnection connection,
+            Route route,
             ConnectServices services,
             StockRemotes remotes,
             Tasks tasks,
             Consumer<Result> finished) {
         var first = new ConnectPage.Reach(connection);
         var workflow = new ConnectWorkflow(services, remotes, tasks, finished, first);
+        workflow.inputs.route.show(route);
         workflow.open(connection);
         return workflow;
     }
@@ -135,7 +138,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     protected boolean isComplete(ConnectPage page) {
         return switch (page) {
             case ConnectPage.Choose _ -> inputs.nameServer();
-            case ConnectPage.Reach _ -> true;
+            case ConnectPage.Reach _ -> inputs.route.isComplete();
             case ConnectPage.Unlock _ -> !inputs.passphrase.get().isEmpty();
             case ConnectPage.Compare compare -> comparison(compare).allowsToGoOn();
             case ConnectPage.Mismatch _ -> false;
@@ -207,7 +210,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         switch (inputs.way.get()) {
             case FOUND -> inputs.offer.get().ifPresent(offer -> open(offer.connection()));
             case ADDRESS -> resolve(inputs.address.get());
-            case SOCKET -> resolve(inputs.socketAddress());
+            case SOCKET, SSH -> resolve(inputs.socketAddress());
             case TOKEN -> {
                 var token = inputs.token.get();
                 Connector.connection(token)
@@ -238,9 +241,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     private void open(SavedConnection connection) {
-        reach(
-                reaching(ConnectionNames.addressOf(connection)),
-                () -> services.connector().open(connection));
+        reach(connection, connector -> connector.open(connection));
     }
 
     /// Decrypts the client's private key with the entered passphrase, then tries to connect again.
@@ -249,9 +250,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         var token = inputs.way.get() == ConnectInputs.Way.TOKEN ? inputs.token.get() : "";
         inputs.passphrase.set("");
         reach(
-                reaching(ConnectionNames.addressOf(connection)),
-                () -> {
-                    var connector = services.connector();
+                connection,
+                connector -> {
                     try {
                         connector.unlock(connection, passphrase);
                     } catch (IdentityException unusable) {
@@ -270,16 +270,14 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 var password = inputs.password.get();
                 reach(
                         introducing(connection),
-                        () ->
-                                services.connector()
-                                        .openWithPassword(connection, services.self(), password));
+                        via -> via.openWithPassword(connection, services.self(), password));
             }
             case BY_HAND -> open(connection);
         }
     }
 
     private void hasTrustInput(SavedConnection connection, String token) {
-        reach(introducing(connection), () -> services.connector().openWithToken(connection, token));
+        reach(introducing(connection), connector -> connector.openWithToken(connection, token));
     }
 
     private static Phrase reaching(String server) {
@@ -293,12 +291,13 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     /// Opens a connection in the background. Unless it is delivered as the wizard's result, it is
     /// closed when the next attempt begins or the wizard ends, even if it is established only after
     /// that.
-    private void reach(Phrase what, Callable<Opening> work) {
+    private void reach(Phrase what, Function<Connector, Opening> work) {
+        var connector = services.connector(inputs.chosenRoute());
         var attempt = newAttempt();
         await(
                 what,
                 () -> {
-                    var opening = work.call();
+                    var opening = work.apply(connector);
                     if (opening instanceof Opening.Opened(var cluster)) {
                         attempt.atEnd(() -> {
                             if (!cluster.equals(handedOver)) {
@@ -341,14 +340,13 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     private WizardError explained(Opening.Failed failed) {
         var connection = failed.connection();
         return firstPage() instanceof ConnectPage.Reach(var picked) && picked.equals(connection)
-                ? ConnectErrors.ofKnown(failed, () -> openUnanswered(connection))
+                ? ConnectErrors.ofKnown(
+                        failed, () -> reach(connection, via -> via.openUnanswered(connection)))
                 : ConnectErrors.of(failed);
     }
 
-    private void openUnanswered(SavedConnection connection) {
-        reach(
-                reaching(ConnectionNames.addressOf(connection)),
-                () -> services.connector().openUnanswered(connection));
+    private void reach(SavedConnection connection, Function<Connector, Opening> work) {
+        reach(reaching(ConnectionNames.addressOf(connection)), work);
     }
 
     private Introduction presentedSecret() {
@@ -377,7 +375,9 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     /// chosen outside the wizard and opened unchanged.
     private void opened(ClusterConnection cluster) {
         if (firstPage() instanceof ConnectPage.Reach(var picked)
-                && picked.equals(cluster.connection())) {
+                && picked.equals(cluster.connection())
+                && (!cluster.isAnswered()
+                        || cluster.route().equals(services.connector().route(picked)))) {
             handOver(new Result(cluster, picked));
             return;
         }

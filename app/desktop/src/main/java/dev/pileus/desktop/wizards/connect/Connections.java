@@ -15,6 +15,7 @@ import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -103,7 +104,11 @@ public final class Connections {
                         Phrase.of("connect.check"),
                         MaterialDesignK.KEY_OUTLINE,
                         Entity.Console.class::isInstance,
-                        _ -> WizardDialog.open(shell, lifetime, _ -> new TokenCheck(tasks))),
+                        _ ->
+                                WizardDialog.open(
+                                        shell,
+                                        lifetime,
+                                        _ -> new TokenCheck(tasks, services.connector()))),
                 lifetime);
     }
 
@@ -113,13 +118,18 @@ public final class Connections {
         shell.unfinished().beforeSwitching(wizard::ask);
     }
 
-    /// Opens the cluster that the user named on the command line.
+    /// Opens a cluster along its saved route.
     public void open(Target target) {
+        open(target, Optional.empty());
+    }
+
+    /// Opens the cluster that the user named on the command line.
+    public void open(Target target, Optional<Route> route) {
         tasks.start(
                 "resolve target",
                 lifetime,
                 () -> services.connector().resolve(target),
-                this::open,
+                resolution -> resolved(resolution, route),
                 failed -> say(WizardError.unexpected(failed)));
     }
 
@@ -168,6 +178,21 @@ public final class Connections {
         shell.dialog().set(Optional.of(this::openSaved));
     }
 
+    private void editRoute(SavedConnection connection) {
+        WizardDialog.open(
+                shell,
+                lifetime,
+                close ->
+                        new RouteWorkflow(
+                                tasks,
+                                services.book(),
+                                connection,
+                                () -> {
+                                    close.run();
+                                    edit();
+                                }));
+    }
+
     private Node openSaved(Messages messages, Lifetime shown) {
         return Screens.CONNECT_SAVED.open(
                 messages,
@@ -176,6 +201,7 @@ public final class Connections {
                         tasks,
                         lifetime,
                         this::changed,
+                        this::editRoute,
                         messages,
                         shell::closeDialog));
     }
@@ -205,9 +231,10 @@ public final class Connections {
         return !services.book().connections().isEmpty();
     }
 
-    private void open(Resolution resolution) {
+    private void resolved(Resolution resolution, Optional<Route> route) {
         switch (resolution) {
-            case Resolution.Found(var connection, var origin) -> switchTo(connection);
+            case Resolution.Found(var connection, var origin) ->
+                    switchVia(connection, services.connector(route).route(connection));
             case Resolution.UnknownName(var name, var _, var _) ->
                     say(ConnectErrors.unknownName(name));
             case Resolution.Unusable(var fault) -> say(ConnectErrors.unusable(fault));
@@ -221,7 +248,11 @@ public final class Connections {
     }
 
     void switchTo(SavedConnection connection) {
-        shell.unfinished().beforeSwitching(() -> wizard.open(connection));
+        switchVia(connection, services.connector().route(connection));
+    }
+
+    private void switchVia(SavedConnection connection, Route route) {
+        shell.unfinished().beforeSwitching(() -> wizard.open(connection, route));
     }
 
     private void say(WizardError error) {

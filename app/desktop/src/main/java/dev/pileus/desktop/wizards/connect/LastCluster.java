@@ -11,6 +11,7 @@ import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -106,7 +107,8 @@ public final class LastCluster {
                     connections.opened(new ConnectWorkflow.Result(cluster, connection));
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     connections.switchTo(connection);
-            case Opening.Failed failed -> tell(connection, ConnectErrors.of(failed).headline());
+            case Opening.Failed failed when Troubles.ofSsh(failed.trouble()).isEmpty() ->
+                    tell(connection, ConnectErrors.of(failed).headline());
             default ->
                     tell(
                             connection,

@@ -6,10 +6,12 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -20,12 +22,13 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Controls the dialog for renaming and removing saved connections.
+/// Controls the dialog for renaming, rerouting and removing saved connections.
 final class SavedConnectionsController {
     private final ConnectionBook book;
     private final Tasks tasks;
     private final Lifetime lifetime;
     private final BiConsumer<SavedConnection, Optional<SavedConnection>> changed;
+    private final Consumer<SavedConnection> editRoute;
     private final Messages messages;
     private final Runnable leave;
 
@@ -41,12 +44,14 @@ final class SavedConnectionsController {
             Tasks tasks,
             Lifetime lifetime,
             BiConsumer<SavedConnection, Optional<SavedConnection>> changed,
+            Consumer<SavedConnection> editRoute,
             Messages messages,
             Runnable leave) {
         this.book = book;
         this.tasks = tasks;
         this.lifetime = lifetime;
         this.changed = changed;
+        this.editRoute = editRoute;
         this.messages = messages;
         this.leave = leave;
     }
@@ -89,10 +94,20 @@ final class SavedConnectionsController {
         rename.setId("connect-book-rename-" + index);
         var remove = removeButton(connection);
         remove.setId("connect-book-remove-" + index);
-        var line = Widgets.row(8, name, rename, remove);
+        var route =
+                Widgets.button(
+                        "connect-book-route-" + index,
+                        messages.text("connect.route.change"),
+                        () -> editRoute.accept(connection));
+        Widgets.show(route, Route.canBeChosenFor(connection.endpoints()));
+        var line = Widgets.row(8, name, rename, route, remove);
         var where = Widgets.wrapped(ConnectionNames.addressesOf(connection));
         where.getStyleClass().addAll("field-note", "mono");
         var entry = new VBox(line, where);
+        RouteInputs.describe(book.route(connection))
+                .ifPresent(text ->
+                        entry.getChildren()
+                                .add(Widgets.paragraph(messages.text(text), "field-note")));
         entry.getStyleClass().add("book-entry");
         return entry;
     }

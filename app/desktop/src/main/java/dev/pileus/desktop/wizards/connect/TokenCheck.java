@@ -2,7 +2,7 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.FirstContact;
+import dev.pileus.client.HostAddress;
 import dev.pileus.client.Timeouts;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -12,7 +12,10 @@ import dev.pileus.desktop.wizards.CheckList.Mark;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -35,13 +38,15 @@ final class TokenCheck extends FormWorkflow {
             new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(5), Duration.ofSeconds(8));
 
     private final Tasks tasks;
+    private final Connector connector;
     private final StringProperty token = new SimpleStringProperty("");
     private final ObjectProperty<Map<String, Check>> answers = new SimpleObjectProperty<>(Map.of());
     private Lifetime asking = new Lifetime();
 
-    TokenCheck(Tasks tasks) {
+    TokenCheck(Tasks tasks, Connector connector) {
         super(tasks, Phrase.of("connect.check.title"), Phrase.of("connect.check.again"));
         this.tasks = tasks;
+        this.connector = connector;
         watch(List.of(token));
         token.addListener(_ -> finish());
     }
@@ -123,7 +128,7 @@ final class TokenCheck extends FormWorkflow {
         tasks.start(
                 "ask " + address,
                 asking,
-                () -> Fingerprint.of(FirstContact.presentedBy(Endpoint.parse(address), SHORT)),
+                () -> presentedBy(address, read),
                 presented ->
                         answer(
                                 address,
@@ -135,6 +140,24 @@ final class TokenCheck extends FormWorkflow {
                                                 Phrase.of("connect.check.other.advice", address),
                                                 Phrase.of("connect.check.other"))),
                 failure -> answer(address, new Check(Mark.FAILED, said(address, failure))));
+    }
+
+    /// Asks along the route that is saved for the token's cluster, if any. Blocks.
+    private Fingerprint presentedBy(String address, TokenReading.Usable read) {
+        var endpoints =
+                read.addresses().stream()
+                        .flatMap(one -> HostAddress.tryParse(one).stream())
+                        .map(one -> Endpoint.parse(one.toString()))
+                        .toList();
+        var asked = Endpoint.parse(HostAddress.parse(address).toString());
+        var cluster =
+                new SavedConnection(
+                        address,
+                        endpoints,
+                        Optional.of(read.fingerprint()),
+                        new IdentityChoice.Own(),
+                        "");
+        return Fingerprint.of(connector.presentedBy(cluster, asked, SHORT));
     }
 
     private static Phrase said(String address, Throwable failure) {

@@ -13,6 +13,7 @@ import dev.pileus.desktop.wizards.connect.ConnectInputs.Way;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
@@ -174,7 +175,12 @@ class ConnectWorkflowTest {
             var picked = connection(server.address(), new IdentityChoice.Files(files)).marked(mark);
             workflow =
                     ConnectWorkflow.opening(
-                            picked, services, remotes, screen.tasks(), finished::add);
+                            picked,
+                            Route.ENVIRONMENT,
+                            services,
+                            remotes,
+                            screen.tasks(),
+                            finished::add);
             settle();
             assertThat(headline()).isEqualTo("connect.fail.key.malformed");
             state().error().flatMap(WizardError::remedy).orElseThrow().run().run();
@@ -189,7 +195,13 @@ class ConnectWorkflowTest {
         var key = new IdentityChoice.Files(LockedKeys.in(directory.resolve("stock")));
         var picked = connection("127.0.0.1:" + HostileServer.freePort(), key);
         workflow =
-                ConnectWorkflow.opening(picked, services, remotes, screen.tasks(), finished::add);
+                ConnectWorkflow.opening(
+                        picked,
+                        Route.ENVIRONMENT,
+                        services,
+                        remotes,
+                        screen.tasks(),
+                        finished::add);
         settle();
         return picked;
     }

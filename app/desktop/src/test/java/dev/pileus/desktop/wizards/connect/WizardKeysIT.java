@@ -86,6 +86,6 @@ class WizardKeysIT {
         robot.write("abc").push(KeyCode.TAB);
 
         assertThat(window.text("#connect-token")).isEqualTo("abc");
-        window.awaitFocus("#wizard-cancel");
+        window.awaitFocus("#connect-route-usual");
     }
 }

@@ -6,6 +6,7 @@ import dev.pileus.client.ProxySettings;
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.client.internal.route.SshTunnel;
+import java.util.List;
 import java.util.Optional;
 
 /// How the console reaches the cluster of a saved connection.
@@ -108,6 +109,12 @@ public sealed interface Route {
                 .<Route>map(tunnel -> new Bastion(tunnel.host()))
                 .or(() -> route.chosenProxy().map(Proxy::new))
                 .orElse(route.equals(ClientRoute.DIRECT) ? DIRECT : ENVIRONMENT);
+    }
+
+    /// Returns false for a socket, whose address decides the route.
+    static boolean canBeChosenFor(List<Endpoint> endpoints) {
+        return impliedBy(endpoints.getFirst()).isEmpty()
+                && endpoints.stream().anyMatch(Endpoint.Https.class::isInstance);
     }
 
     /// Parses `environment`, `direct`, a proxy's URL, or a bastion as `ssh://[USER@]HOST[:PORT]`.
