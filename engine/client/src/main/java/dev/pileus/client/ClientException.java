@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.route.SshProblem;
 import org.jspecify.annotations.Nullable;
 
 /// Thrown when a request fails. Branch on [#failure()]; the message is one English sentence with
@@ -67,6 +68,8 @@ public final class ClientException extends RuntimeException {
 
     private static String describe(Failure failure) {
         return switch (failure) {
+            case Failure.Unreachable(_, var detail) when SshProblem.in(detail).isPresent() ->
+                    "no connection (" + detail + ")";
             case Failure.Unreachable(var reason, var detail) ->
                     switch (reason) {
                         case HOST_UNKNOWN -> "unknown host (" + detail + ")";
