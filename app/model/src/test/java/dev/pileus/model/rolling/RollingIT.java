@@ -108,7 +108,8 @@ class RollingIT {
                 var runner = runner(connection)) {
             cluster.launch("web", "m2");
             hosts.keepAway("m1");
-            start(runner, request(Job.REBOOT, cluster, hosts));
+            var access = HostAccess.ssh("-J none " + hosts.destination());
+            start(runner, request(Job.REBOOT, cluster, hosts).with(access));
 
             until(runner, _ -> cluster.client("operation", "list").contains("Evacuating"));
             assertThat(bastion.killTunnels()).isPositive();
