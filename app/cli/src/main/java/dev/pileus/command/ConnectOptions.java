@@ -11,7 +11,6 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -22,6 +21,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -37,14 +37,7 @@ public final class ConnectOptions {
                     "a saved connection, a remote of the incus or lxc client, https://HOST:PORT, ssh://USER@HOST or unix:PATH")
     private @Nullable Target target;
 
-    @Option(
-            names = "--via",
-            paramLabel = "ROUTE",
-            converter = RouteText.class,
-            order = 799,
-            description =
-                    "go through the bastion ssh://USER@HOST or a proxy URL, or direct; saved with --token")
-    private @Nullable Route route;
+    @Mixin private final RouteOption via = new RouteOption();
 
     @Option(
             names = "--token",
@@ -108,7 +101,7 @@ public final class ConnectOptions {
         Opening opening;
         try {
             opening =
-                    new CommandLineLogin(routed(connector, found.connection()), book)
+                    new CommandLineLogin(via.applyTo(connector, found.connection()), book)
                             .open(
                                     found.connection(),
                                     Optional.ofNullable(token),
@@ -123,17 +116,6 @@ public final class ConnectOptions {
         var remote =
                 found.origin() == Resolution.Origin.STOCK_REMOTE ? found.connection().name() : "";
         return new ConnectedCluster(connection, remote, connector, book);
-    }
-
-    /// Applies `--via` to one connection. Other clusters keep their saved routes.
-    private Connector routed(Connector connector, SavedConnection connection) {
-        if (route == null) {
-            return connector;
-        }
-        if (!Route.canBeChosenFor(connection.endpoints())) {
-            throw new CommandFailure(Phrase.of("opening.viaSocket"), CommandFailure.USAGE);
-        }
-        return connector.via(route);
     }
 
     static Resolution.Found found(Invocation invocation, Connector connector, Target wanted) {
@@ -166,17 +148,6 @@ public final class ConnectOptions {
                         new ClientCertificates(invocation.clock(), new SecureRandom()),
                         OwnIdentity.userAtHost());
         return new Connector(book, invocation.environment().remotes(), own, invocation.clock());
-    }
-
-    static final class RouteText implements ITypeConverter<Route> {
-        @Override
-        public Route convert(String text) {
-            try {
-                return Route.parse(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
-        }
     }
 
     static final class TargetText implements ITypeConverter<Target> {

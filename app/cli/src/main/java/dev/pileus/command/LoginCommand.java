@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `pileus login`: logs in with single sign-on, and saves the connection if it is a new one.
@@ -40,11 +41,14 @@ final class LoginCommand extends ConsoleCommand {
             description = "accept the server certificate with this fingerprint, and no other")
     private @Nullable String fingerprint;
 
+    @Mixin private final RouteOption via = new RouteOption();
+
     @Override
     protected int run(Invocation invocation) throws IOException, InterruptedException {
         var book = ConnectOptions.book(invocation);
-        var connector = ConnectOptions.connector(invocation, book);
-        var found = ConnectOptions.found(invocation, connector, Objects.requireNonNull(target));
+        var usual = ConnectOptions.connector(invocation, book);
+        var found = ConnectOptions.found(invocation, usual, Objects.requireNonNull(target));
+        var connector = via.applyTo(usual, found.connection());
         var logins = connector.logins();
         var connection =
                 logIn(invocation, logins, verified(invocation, logins, pinned(found.connection())));
@@ -58,7 +62,8 @@ final class LoginCommand extends ConsoleCommand {
                             "command.login.done",
                             connection.name(),
                             cluster.server().authUserName()));
-            if (!connection.equals(found.connection())) {
+            if (!connection.equals(found.connection())
+                    || !cluster.route().equals(usual.route(connection))) {
                 invocation.println(
                         Phrase.of(
                                 "command.login.saved",
