@@ -3,17 +3,12 @@ package dev.pileus.runtime.transfer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.pileus.runtime.posix.EntryStatus.Timestamp;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.CheckedOutputStream;
 
 /// The encoding that differences and indexes share: a magic number, a version, the fields, and a
 /// CRC-32C of all that.
@@ -29,7 +24,6 @@ final class Wire {
 
     private static final int VERSION = 1;
     private static final byte[] ZEROS = new byte[CHUNK];
-    private static final int BUFFER = 1 << 16;
 
     /// The maximum length of a string in bytes; enough for the path of a hard link in the deepest
     /// directory.
@@ -54,31 +48,31 @@ final class Wire {
     /// Writes a difference or index stream with its header and checksum. The owner of the
     /// underlying stream closes it.
     static final class Output extends DataOutputStream {
-        private final CRC32C checksum;
+        private final ChecksumBuffers.Writing buffer;
 
         Output(OutputStream stream, int magic) throws IOException {
-            this(stream, new CRC32C());
+            this(new ChecksumBuffers.Writing(stream));
             writeInt(magic);
             writeByte(VERSION);
         }
 
-        private Output(OutputStream stream, CRC32C checksum) {
-            super(new CheckedOutputStream(new BufferedOutputStream(stream, BUFFER), checksum));
-            this.checksum = checksum;
+        private Output(ChecksumBuffers.Writing buffer) {
+            super(buffer);
+            this.buffer = buffer;
         }
 
         void end() throws IOException {
-            writeInt((int) checksum.getValue());
+            writeInt(buffer.checksum());
             flush();
         }
     }
 
     /// Reads a difference or index stream, and verifies its magic number, version and checksum.
     static final class Input extends DataInputStream {
-        private final CRC32C checksum;
+        private final ChecksumBuffers.Reading buffer;
 
         Input(InputStream stream, int magic) throws IOException {
-            this(stream, new CRC32C());
+            this(new ChecksumBuffers.Reading(stream));
             if (readInt() != magic) {
                 throw damaged();
             }
@@ -90,14 +84,14 @@ final class Wire {
             }
         }
 
-        private Input(InputStream stream, CRC32C checksum) {
-            super(new CheckedInputStream(new BufferedInputStream(stream, BUFFER), checksum));
-            this.checksum = checksum;
+        private Input(ChecksumBuffers.Reading buffer) {
+            super(buffer);
+            this.buffer = buffer;
         }
 
         /// Checks the checksum, and that nothing follows it.
         void end() throws IOException {
-            var expected = (int) checksum.getValue();
+            var expected = buffer.checksum();
             if (readInt() != expected || read() >= 0) {
                 throw damaged();
             }
