@@ -43,11 +43,19 @@ public record EntryStatus(
                 statx.get(JAVA_INT, 24),
                 statx.get(JAVA_LONG, 40),
                 statx.get(JAVA_LONG, 48) * 512,
-                statx.get(JAVA_INT, 16),
+                links(statx),
                 device(statx, 128),
                 time(statx, 64),
                 time(statx, 112),
-                new Version(device(statx, 136), statx.get(JAVA_LONG, 32), time(statx, 96)));
+                version(statx));
+    }
+
+    static int links(MemorySegment statx) {
+        return statx.get(JAVA_INT, 16);
+    }
+
+    static Version version(MemorySegment statx) {
+        return new Version(device(statx, 136), statx.get(JAVA_LONG, 32), time(statx, 96));
     }
 
     private static Timestamp time(MemorySegment statx, int offset) {

@@ -155,13 +155,22 @@ enum Libc {
     /// Calls a function that returns -1 on failure and sets `errno`.
     long call(Object... arguments) throws ErrnoException {
         try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(STATE);
-            var result = invoke(state, arguments);
-            if (result < 0) {
-                throw new ErrnoException(function, (int) ERRNO.get(state, 0L));
-            }
-            return result;
+            return callWith(newState(arena), arguments);
         }
+    }
+
+    /// Allocates the memory in which [#callWith] captures `errno`.
+    static MemorySegment newState(Arena arena) {
+        return arena.allocate(STATE);
+    }
+
+    /// Works as [#call] without allocating native memory.
+    long callWith(MemorySegment state, Object... arguments) throws ErrnoException {
+        var result = invoke(state, arguments);
+        if (result < 0) {
+            throw new ErrnoException(function, (int) ERRNO.get(state, 0L));
+        }
+        return result;
     }
 
     /// Calls a function that returns 0 on success and the error number on failure.

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 /// calls block, and belong on a platform thread.
 public final class PathHandle implements AutoCloseable {
     private static final int AT_FDCWD = -100;
-    private static final int AT_SYMLINK_NOFOLLOW = 0x100;
+    static final int AT_SYMLINK_NOFOLLOW = 0x100;
     private static final int AT_REMOVEDIR = 0x200;
     private static final int AT_EMPTY_PATH = 0x1000;
-    private static final int STATX_BASIC_STATS = 0x7ff;
+    static final int STATX_BASIC_STATS = 0x7ff;
 
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
@@ -253,6 +253,10 @@ public final class PathHandle implements AutoCloseable {
         }
     }
 
+    int number() {
+        return file.number();
+    }
+
     private MemorySegment path(Arena arena) {
         return arena.allocateFrom(file.path().toString());
     }
@@ -263,7 +267,7 @@ public final class PathHandle implements AutoCloseable {
 
     /// Returns the name of an entry. Fails with `EINVAL` if it is empty, `.` or `..`, or contains a
     /// slash or NUL, so that it cannot lead out of the directory.
-    private static String checked(String name) throws ErrnoException {
+    static String checked(String name) throws ErrnoException {
         if (name.isEmpty()
                 || name.equals(".")
                 || name.equals("..")

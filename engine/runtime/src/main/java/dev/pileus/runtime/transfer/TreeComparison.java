@@ -4,6 +4,7 @@ import dev.pileus.runtime.posix.EntryStatus;
 import dev.pileus.runtime.posix.EntryStatus.Version;
 import dev.pileus.runtime.posix.ErrnoException;
 import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.runtime.posix.VersionProbe;
 import dev.pileus.runtime.transfer.DifferenceWriter.Creation;
 import dev.pileus.runtime.transfer.HardLinks.FirstName;
 import dev.pileus.runtime.transfer.TreeIndex.Entry;
@@ -34,6 +35,7 @@ final class TreeComparison implements AutoCloseable {
     private final ChunkComparison chunks;
     private final HardLinks links = new HardLinks();
     private final SortedListing listing = new SortedListing();
+    private final VersionProbe probe = new VersionProbe();
     private long lastSign = System.nanoTime();
     private boolean receiverHasSubvolumes;
 
@@ -89,36 +91,50 @@ final class TreeComparison implements AutoCloseable {
             metadata = metadata.asReadOnlySubvolume();
         }
         var digest = metadata.digest();
-        index.entry(
-                new Entry(
-                        Kind.DIRECTORY,
-                        name,
-                        digest,
-                        isSubvolume ? TreeIndex.SUBVOLUME : TreeIndex.UNKNOWN));
+        var version = isSubvolume ? TreeIndex.SUBVOLUME : version(status);
+        index.entry(new Entry(Kind.DIRECTORY, name, digest, version));
         var creation = isSubvolume ? Creation.SUBVOLUME : Creation.DIRECTORY;
         difference.enter(name, had == null ? creation : Creation.NONE);
-        var received = new ReceivedEntries(had == null ? null : base().entry());
-        listing.each(
-                directory,
-                child -> {
-                    var counterpart = received.upTo(child);
-                    try {
-                        entry(directory, child, counterpart);
-                    } catch (ErrnoException e) {
-                        throw TreeFailure.at(difference.pathOf(child), e);
-                    }
-                    received.passed(counterpart);
-                });
-        received.removeRest();
+        if (had != null && trust.versions() && had.version().equals(status.version())) {
+            knownEntries(directory);
+        } else {
+            listedEntries(directory, new ReceivedEntries(had == null ? null : base().entry()));
+        }
         difference.leave(metadata, had == null || !had.digest().equals(digest));
         index.endDirectory();
     }
 
+    /// Compares the entries of an unchanged directory without listing it: creating, removing or
+    /// renaming one would have changed the directory's ctime.
+    private void knownEntries(PathHandle directory) throws IOException {
+        for (var had = base().entry(); had != null; had = base().entry()) {
+            entry(directory, had.name(), had);
+        }
+    }
+
+    private void listedEntries(PathHandle directory, ReceivedEntries received) throws IOException {
+        listing.each(
+                directory,
+                name -> {
+                    var had = received.upTo(name);
+                    entry(directory, name, had);
+                    received.passed(had);
+                });
+        received.removeRest();
+    }
+
     private void entry(PathHandle directory, String name, @Nullable Entry had) throws IOException {
         checkCancelledAndKeepAlive();
-        if (had != null && isUntouched(directory, had)) {
-            return;
+        try {
+            if (had == null || !isUntouched(directory, had)) {
+                read(directory, name, had);
+            }
+        } catch (ErrnoException e) {
+            throw TreeFailure.at(difference.pathOf(name), e);
         }
+    }
+
+    private void read(PathHandle directory, String name, @Nullable Entry had) throws IOException {
         PathHandle file;
         try {
             file = directory.child(name);
@@ -149,12 +165,16 @@ final class TreeComparison implements AutoCloseable {
     /// Copies an entry to the next index without reading its file, if device, inode and ctime are
     /// unchanged; returns whether it did.
     private boolean isUntouched(PathHandle directory, Entry had) throws IOException {
-        if (!trust.versions() || had.version().equals(TreeIndex.UNKNOWN)) {
+        if (!trust.versions()
+                || had.kind() == Kind.DIRECTORY
+                || had.version().equals(TreeIndex.UNKNOWN)) {
             return false;
         }
-        var status =
-                directory.status(had.name()).filter(now -> now.version().equals(had.version()));
-        if (status.isEmpty() || links.find(had.version()).isPresent()) {
+        if (!probe.hasVersion(directory, had.name(), had.version())) {
+            return false;
+        }
+        var names = probe.links();
+        if (names > 1 && links.find(had.version()).isPresent()) {
             return false;
         }
         // Reuses the old index entry: its ctime was recorded while the file had no writer, so any
@@ -166,7 +186,9 @@ final class TreeComparison implements AutoCloseable {
             }
             index.endFile();
         }
-        remember(had.name(), status.get(), false);
+        if (names > 1) {
+            links.add(had.version(), new FirstName(difference.pathOf(had.name()), false));
+        }
         return true;
     }
 
@@ -263,6 +285,7 @@ final class TreeComparison implements AutoCloseable {
 
     @Override
     public void close() {
+        probe.close();
         links.close();
         chunks.close();
     }
