@@ -17,6 +17,7 @@ import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 
 /// Creates the services that move instances between members: migration, evacuation and healing.
@@ -69,6 +70,7 @@ final class MoveWiring {
                                 instanceWiring.volumes,
                                 instanceWiring.snapshots,
                                 base.differences,
+                                new VolumeMoves(base.global),
                                 peers),
                         peers,
                         staleCopies,

@@ -171,10 +171,7 @@ public final class InstanceMigration {
         staleCopies.begins(copy);
         try {
             announce(instance, copy);
-            outgoing.send(instance, copy.attempt(), target, progress, shutdown);
-            // Moves the source volume to a temporary name: after the commit, another instance on
-            // this member may take the original name.
-            moves.setAside(held, volumes.of(instance));
+            outgoing.send(held, instance, copy.attempt(), target, progress, shutdown);
             commit(instance, copy, target, phase, keys);
         } catch (RuntimeException | InterruptedException e) {
             giveUp(copy);

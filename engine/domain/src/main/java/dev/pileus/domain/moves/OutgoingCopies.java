@@ -1,6 +1,7 @@
 package dev.pileus.domain.moves;
 
 import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.lifecycle.SnapshotsService;
@@ -11,9 +12,14 @@ import dev.pileus.domain.moves.InstanceMigration.Shutdown;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.domain.transfer.VolumeDifferences.Outgoing;
 import dev.pileus.domain.transfer.VolumeDifferences.StreamSink;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /// Sends the files of migrating instances to the [IncomingCopies] of their targets. Thread-safe.
 public final class OutgoingCopies {
@@ -29,6 +35,7 @@ public final class OutgoingCopies {
     private final InstanceVolumes volumes;
     private final SnapshotsService snapshots;
     private final VolumeDifferences differences;
+    private final VolumeMoves moves;
     private final Peers peers;
 
     public OutgoingCopies(
@@ -36,18 +43,23 @@ public final class OutgoingCopies {
             InstanceVolumes volumes,
             SnapshotsService snapshots,
             VolumeDifferences differences,
+            VolumeMoves moves,
             Peers peers) {
         this.power = power;
         this.volumes = volumes;
         this.snapshots = snapshots;
         this.differences = differences;
+        this.moves = moves;
         this.peers = peers;
     }
 
     /// Sends an instance's snapshots to the target member and, if it is running, pre-copies its
-    /// files; then shuts it down and sends the remaining changes. The caller holds the instance's
-    /// lock.
+    /// files; then shuts it down and sends the remaining changes.
+    ///
+    /// On return the source volume has its temporary name, since another instance on this member
+    /// may take the original name after the commit. A failed transfer leaves it the original name.
     void send(
+            Held held,
             StoredInstance instance,
             String attempt,
             Member target,
@@ -62,12 +74,47 @@ public final class OutgoingCopies {
                     snapshots.list(instance).stream().map(InstanceSnapshot::name).toList()) {
                 outgoing.send(volume, snapshot, parts.next(snapshot));
             }
-            if (power.power(instance).isUp()) {
+            var wasUp = power.power(instance).isUp();
+            if (wasUp) {
                 sendAhead(outgoing, volume, parts);
             }
-            shutdown.run();
             volume.expectRename();
-            outgoing.send(volume, VolumeDriver.CURRENT, parts.last(volume.countedUsage()));
+            shutdown.run();
+            var last = parts.last(volume.countedUsage());
+            if (wasUp && volume.renamesWhileOpen()) {
+                outgoing.send(volume, VolumeDriver.CURRENT, settingAside(held, volume, last));
+            } else {
+                outgoing.send(volume, VolumeDriver.CURRENT, last);
+                moves.setAside(held, volume);
+            }
+        }
+    }
+
+    /// Returns a sink that sets the volume aside while it sends, so that the wait for the rename to
+    /// reach the disk does not add to the downtime. The rename has ended when the sink returns.
+    private StreamSink settingAside(Held held, PoolVolume volume, StreamSink sink) {
+        return stream -> {
+            var rename =
+                    CompletableFuture.runAsync(
+                            () -> moves.setAside(held, volume),
+                            Thread.ofPlatform().daemon().name("set-aside")::start);
+            try {
+                sink.accept(stream);
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                await(rename);
+                moves.finish(held, volume, List.of());
+                throw e;
+            }
+            await(rename);
+        };
+    }
+
+    /// Waits for a rename, also if interrupted, and throws what it threw.
+    private static void await(CompletableFuture<Void> rename) {
+        try {
+            rename.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 

@@ -231,6 +231,10 @@ public final class PoolVolume {
         driver.expectRename(name);
     }
 
+    public boolean renamesWhileOpen() {
+        return driver.renamesWhileOpen();
+    }
+
     /// Throws 400 if this mounted volume cannot be idmapped into an unprivileged container.
     public void requireIdmap(boolean readOnly) {
         driver.idmapObstacle(readOnly)

@@ -106,6 +106,12 @@ public interface VolumeDriver {
     /// rename would wait for. Has no other effect, and never fails.
     default void expectRename(VolumeName volume) {}
 
+    /// Returns whether [#rename] works while a volume's directory is open, and leaves it readable
+    /// through that descriptor.
+    default boolean renamesWhileOpen() {
+        return false;
+    }
+
     /// Returns why a mounted volume cannot be idmapped into an unprivileged container; empty if no
     /// reason is known.
     default Optional<String> idmapObstacle(boolean readOnly) {

@@ -54,8 +54,9 @@ public interface Differences {
     interface Sender extends AutoCloseable {
         /// Opens a stream of the changes that make the receiver's copy equal to a directory tree.
         /// The stream must be read to its end, closed and applied before this method is called
-        /// again. Reading fails if a file is unreadable.
-        InputStream next(Path folder, Pass pass);
+        /// again. Reading fails if a file is unreadable. The folder is open on return, and may then
+        /// be renamed.
+        InputStream next(Path folder, Pass pass) throws IOException;
 
         @Override
         void close();

@@ -14,7 +14,6 @@ import dev.pileus.runtime.transfer.TreeIndex.Kind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -65,12 +64,10 @@ final class TreeComparison implements AutoCloseable {
         this.chunks = new ChunkComparison(difference, index, this::checkCancelledAndKeepAlive);
     }
 
-    void run(Path folder) throws IOException {
-        try (var root = PathHandle.at(folder)) {
-            var had = base == null ? null : base.root();
-            receiverHasSubvolumes = had != null && had.isSubvolume();
-            directory("", root, root.status(), had);
-        }
+    void run(PathHandle root) throws IOException {
+        var had = base == null ? null : base.root();
+        receiverHasSubvolumes = had != null && had.isSubvolume();
+        directory("", root, root.status(), had);
         if (base != null) {
             base.end();
         }

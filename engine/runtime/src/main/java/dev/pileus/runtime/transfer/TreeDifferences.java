@@ -5,6 +5,7 @@ import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.transfer.Differences;
 import dev.pileus.domain.transfer.Differences.Pass;
 import dev.pileus.domain.transfer.Differences.Sender;
+import dev.pileus.runtime.posix.PathHandle;
 import dev.pileus.runtime.transfer.TreeComparison.Trust;
 import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
 import dev.pileus.runtime.transfer.TreeIndex.IndexWriter;
@@ -60,12 +61,15 @@ public final class TreeDifferences implements Differences {
 
     @Override
     public InputStream describe(Path folder) {
-        return new ProducedStream(
-                index -> compare(folder, null, OutputStream.nullOutputStream(), index, Trust.NONE));
+        return new ProducedStream(index -> {
+            try (var root = PathHandle.at(folder)) {
+                compare(root, null, OutputStream.nullOutputStream(), index, Trust.NONE);
+            }
+        });
     }
 
     private static void compare(
-            Path folder,
+            PathHandle root,
             @Nullable SpillBuffer base,
             OutputStream difference,
             OutputStream index,
@@ -77,7 +81,7 @@ public final class TreeDifferences implements Differences {
                         new DifferenceWriter(difference),
                         new IndexWriter(index),
                         trust)) {
-            comparison.run(folder);
+            comparison.run(root);
         } catch (EOFException e) {
             throw new IOException("the description of the target ended early", e);
         }
@@ -121,17 +125,22 @@ public final class TreeDifferences implements Differences {
         }
 
         @Override
-        public InputStream next(Path folder, Pass pass) {
+        public InputStream next(Path folder, Pass pass) throws IOException {
             if (!ready) {
                 throw new IllegalStateException("What the receiver has is not known");
             }
             ready = false;
             var sameTree = afterLivePass && pass != Pass.SNAPSHOT;
             afterLivePass = pass == Pass.LIVE;
-            return new ProducedStream(difference -> send(folder, pass, sameTree, difference));
+            var root = PathHandle.at(folder);
+            return new ProducedStream(difference -> {
+                try (root) {
+                    send(root, pass, sameTree, difference);
+                }
+            });
         }
 
-        private void send(Path folder, Pass pass, boolean sameTree, OutputStream difference)
+        private void send(PathHandle root, Pass pass, boolean sameTree, OutputStream difference)
                 throws IOException {
             var trust =
                     new Trust(
@@ -141,7 +150,7 @@ public final class TreeDifferences implements Differences {
                 var next = new SpillBuffer(scratch, memory);
                 received = next;
                 compare(
-                        folder,
+                        root,
                         base,
                         difference,
                         pass == Pass.LAST ? OutputStream.nullOutputStream() : next,

@@ -169,6 +169,21 @@ class TreeDifferencesTest {
     }
 
     @Test
+    void sendsATreeThatIsRenamedDuringThePass() throws Exception {
+        pass(Pass.LIVE);
+        sh(from, "head -c 8000000 /dev/urandom >big; echo late >c/f");
+        var aside = temporary.resolve("aside");
+
+        try (var difference = sender.next(from, Pass.LAST)) {
+            Files.move(from, aside);
+            differences.apply(to, difference);
+        }
+
+        Files.move(aside, from);
+        assertThat(census(to)).isEqualTo(census(from));
+    }
+
+    @Test
     void sendsNextToNothingForAnUnchangedTree() throws Exception {
         pass(Pass.LIVE);
 

@@ -96,6 +96,11 @@ public class DirVolumes implements VolumeDriver {
     }
 
     @Override
+    public boolean renamesWhileOpen() {
+        return true;
+    }
+
+    @Override
     public void replace(VolumeName volume, VolumeName staged) {
         folders.moveIfThere(path(staged), path(volume));
     }
