@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// sends the chunks that differ. The receiver writes them in place, so that unchanged chunks stay
 /// shared with its snapshots.
 final class ChunkComparison implements AutoCloseable {
+    /// The digest of a chunk of zeros, of which preallocated journals and logs mostly consist.
+    private static final Digest128 ZEROS = Digest128.of(new byte[Wire.CHUNK], Wire.CHUNK);
 
     private final DifferenceWriter difference;
     private final IndexWriter index;
@@ -98,7 +100,8 @@ final class ChunkComparison implements AutoCloseable {
 
         private void chunk(long number, int length, boolean sparse) throws IOException {
             clearBefore(number);
-            var chunk = new Chunk(number, Digest128.of(bytes, length));
+            var isZero = length == Wire.CHUNK && Wire.isZero(bytes, 0, length);
+            var chunk = new Chunk(number, isZero ? ZEROS : Digest128.of(bytes, length));
             index.chunk(chunk);
             if (!chunk.equals(had)) {
                 open();

@@ -184,6 +184,18 @@ class TreeDifferencesTest {
     }
 
     @Test
+    void findsTheLastByteOfAChunkOfZeros() throws Exception {
+        var content = new byte[2 * Wire.CHUNK + 1];
+        Files.write(from.resolve("big"), content);
+        pass(Pass.LIVE);
+        content[Wire.CHUNK - 1] = 1;
+        Files.write(from.resolve("big"), content);
+
+        assertThat(pass(Pass.LAST)).isBetween(Wire.CHUNK, Wire.CHUNK + NEXT_TO_NOTHING);
+        assertThat(to.resolve("big")).hasBinaryContent(content);
+    }
+
+    @Test
     void sendsNextToNothingForAnUnchangedTree() throws Exception {
         pass(Pass.LIVE);
 
