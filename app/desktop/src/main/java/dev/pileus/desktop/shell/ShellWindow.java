@@ -152,7 +152,7 @@ public final class ShellWindow {
         if (frame != null) {
             settings.write("panes", frame.sizes());
         }
-        shell.views().shown().get().ifPresent(view -> settings.write("view", view.place()));
+        settings.write("view", shell.views().wanted());
         lifetime.close();
         settings.save();
     }

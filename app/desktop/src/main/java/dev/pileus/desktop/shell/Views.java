@@ -50,6 +50,12 @@ public final class Views {
         at(place).ifPresent(view -> shown.set(Optional.of(view)));
     }
 
+    /// Returns the place that was last asked for. Another view is shown while it has none, as the
+    /// map has none without a cluster.
+    View.Place wanted() {
+        return wanted;
+    }
+
     private Optional<View> at(View.Place place) {
         return all.stream().filter(view -> view.place() == place).findFirst();
     }
