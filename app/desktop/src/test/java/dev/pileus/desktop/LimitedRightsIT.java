@@ -43,10 +43,24 @@ class LimitedRightsIT {
                             new Entity.Image("default", "ab"),
                             new NetworkAcl.Id("default", "web"));
 
+            window.awaitClickable("#card-m2");
+            window.robot().drag(window.middleOf("#card-m2"), window.middleOf("#maintenance-tray"));
+            window.awaitNotice("lacks can_edit");
+            window.dismissNotices();
+
             window.click("#nav-members");
             Desktop.act(() -> shell.selection().select(new Entity.Member("m2")));
             window.awaitSaid("Your identity lacks can_edit on the server.");
             window.photographInAllLooks("rights-viewer");
+
+            window.openTab("config");
+            window.awaitShown(
+                    "the reason in the editor",
+                    () ->
+                            window.shows("#config-remark")
+                                    && window.saidIn("#config-remark")
+                                            .toString()
+                                            .contains("lacks can_edit"));
 
             assertThat(
                             FxThread.ask(() ->

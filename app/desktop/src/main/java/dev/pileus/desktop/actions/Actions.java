@@ -2,11 +2,13 @@ package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,6 +64,11 @@ public final class Actions {
         Widgets.show(button, action.isPresent());
         showHindrance(button, id, console, messages);
         button.setOnAction(_ -> action.ifPresent(one -> perform(one, console)));
+    }
+
+    /// Returns why the client lacks a right, for a drag or an editor, which is no action.
+    public Optional<Phrase> refusal(Right right, Subject entity) {
+        return right.refusal(entity, cluster.get()).map(Remark::headline);
     }
 
     /// Returns why an action is disabled; empty if it is enabled or not registered.

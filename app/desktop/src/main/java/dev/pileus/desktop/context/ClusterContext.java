@@ -19,7 +19,6 @@ import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -115,7 +114,7 @@ public record ClusterContext(
 
     /// Returns why the client lacks a right; empty if it has the right or if that is unknown.
     public Optional<Phrase> refusal(Right right, Subject entity) {
-        return right.refusal(entity, image()).map(Remark::headline);
+        return shell.actions().refusal(right, entity);
     }
 
     /// Returns the project that owns new resources of a feature, such as `features.images`.

@@ -7,6 +7,8 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,14 @@ final class TerminalTab {
     }
 
     void connect() {
+        var refusal =
+                context.refusal(
+                        Right.EXEC, new Entity.Instance(instance.project(), instance.name()));
+        if (refusal.isPresent()) {
+            node.getChildren()
+                    .setAll(Widgets.wrapped(context.shell().messages().get().text(refusal.get())));
+            return;
+        }
         node.getChildren().setAll(new Label("…"));
         context.tasks().start("open a terminal", shown, this::startShell, this::show, this::fail);
     }

@@ -14,7 +14,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
@@ -225,7 +224,7 @@ public final class ClusterMapActions implements MapActions {
     }
 
     private Optional<Phrase> refusal(Entity changed) {
-        return Right.EDIT.refusal(changed, cluster.image().get()).map(Remark::headline);
+        return shell.actions().refusal(Right.EDIT, changed);
     }
 
     private boolean rests(String member) {

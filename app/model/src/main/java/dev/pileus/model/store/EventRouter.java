@@ -36,7 +36,11 @@ final class EventRouter {
         if (action.startsWith("cluster-")) {
             return EnumSet.of(Part.SERVER, Part.MEMBERS, Part.GROUPS, Part.CERTIFICATES);
         }
-        if (action.startsWith("certificate-") || action.startsWith("identity-")) {
+        // The client's permissions are read with the server.
+        if (action.startsWith("identity-") || action.startsWith("auth-group-")) {
+            return EnumSet.of(Part.SERVER, Part.CERTIFICATES);
+        }
+        if (action.startsWith("certificate-")) {
             return EnumSet.of(Part.CERTIFICATES);
         }
         if (action.startsWith("config-")) {
