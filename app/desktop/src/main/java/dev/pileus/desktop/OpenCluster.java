@@ -45,6 +45,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.timeline.TimeSlider;
 import dev.pileus.desktop.warnings.WarningActions;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.desktop.wizards.connect.LoginActions;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.History;
@@ -145,6 +146,7 @@ final class OpenCluster implements AutoCloseable {
         cancelling.serve(activity);
         cancelling.offer(() -> shown.image().get().operations());
         joins.offer();
+        new LoginActions(context, services.connector(), live::refresh).offer();
         new MarkActions(context, services).offer();
         new PlanFileActions(context, services).offer();
         RepairActions.offer(context, services.book().directory(), services.time());

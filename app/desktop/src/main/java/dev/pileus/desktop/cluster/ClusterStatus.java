@@ -6,6 +6,7 @@ import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.plan.Doubt;
@@ -101,7 +102,12 @@ public final class ClusterStatus {
         }
         trouble = met;
         notice.ifPresent(shell.notices()::remove);
-        notice = met.map(what -> notice(image));
+        // The banner reports a login that has ended.
+        notice =
+                met.filter(what ->
+                                !(what instanceof Link.Interrupted lost
+                                        && Logins.hasEnded(lost.trouble())))
+                        .map(what -> notice(image));
         notice.ifPresent(shell.notices()::add);
     }
 

@@ -72,7 +72,10 @@ final class DialogLayer extends StackPane {
     }
 
     private void keepFocus(@Nullable Node owner) {
-        if (isVisible() && owner != null && !holds(owner)) {
+        if (isVisible()
+                && owner != null
+                && !holds(owner)
+                && !(owner.getParent() instanceof WindowBanner)) {
             FxThread.later(this::focusFirst);
         }
     }

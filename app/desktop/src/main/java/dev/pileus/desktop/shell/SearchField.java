@@ -72,7 +72,7 @@ final class SearchField {
         hits.getSelectionModel().selectFirst();
         nothing.setText(messages.text("shell.search.nothing", field.getText()));
         hits.setVisible(!hits.getItems().isEmpty() || !field.getText().isBlank());
-        var bounds = field.localToScene(field.getLayoutBounds());
+        var bounds = hits.getParent().sceneToLocal(field.localToScene(field.getLayoutBounds()));
         hits.resizeRelocate(
                 bounds.getMinX(),
                 bounds.getMaxY() + 6,

@@ -46,6 +46,8 @@ public final class Shell {
     private final ProjectChoice projects = new ProjectChoice();
     private final Search search = new Search();
     private final ReadOnlyObjectWrapper<Messages> messages;
+    private final ObjectProperty<Optional<WindowNotice>> banner =
+            new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Pill>> mark = empty();
     private final ObjectProperty<Optional<Pill>> quorum = empty();
     private final ObjectProperty<Optional<Pill>> certificate = empty();
@@ -223,6 +225,11 @@ public final class Shell {
 
     public void closeDialog() {
         dialog.set(Optional.empty());
+    }
+
+    /// Returns the notice that stays in reach while a dialog is open.
+    public ObjectProperty<Optional<WindowNotice>> banner() {
+        return banner;
     }
 
     /// Shows a notice that consists of one text.

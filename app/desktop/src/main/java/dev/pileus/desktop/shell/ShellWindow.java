@@ -17,6 +17,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.image.Image;
 import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -136,9 +137,12 @@ public final class ShellWindow {
                         messages, new NavigationController(shell.views(), messages, drawn));
         fresh.furnish(menuBar.<Node>map(bar -> new VBox(bar, topBar)).orElse(topBar), navigation);
         frame = fresh;
-        scene.setRoot(
-                new StackPane(
-                        root, layer, new DialogLayer(shell.dialog(), messages, drawn, scene)));
+        var banner = new WindowBanner(shell.banner(), messages, drawn);
+        var body =
+                new StackPane(root, layer, new DialogLayer(shell.dialog(), messages, drawn, scene));
+        body.setMinHeight(0);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        scene.setRoot(new VBox(banner, body));
         drawn.follow(
                 shell.clusters().open(),
                 open ->

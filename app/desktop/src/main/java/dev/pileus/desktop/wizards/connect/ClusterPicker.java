@@ -37,13 +37,11 @@ final class ClusterPicker {
         return id.startsWith(SAVED);
     }
 
-    /// Returns all entries, omitting remotes that are unusable or already saved as a connection.
+    /// Returns all entries, omitting remotes that are already saved as a connection.
     List<ClusterEntry> all() {
         var saved = book.connections().stream().map(ClusterPicker::saved);
         var found =
-                offers().filter(Offer::usable)
-                        .filter(offer -> !isSaved(offer.connection()))
-                        .map(ClusterPicker::found);
+                offers().filter(offer -> !isSaved(offer.connection())).map(ClusterPicker::found);
         return Stream.concat(saved, found).toList();
     }
 

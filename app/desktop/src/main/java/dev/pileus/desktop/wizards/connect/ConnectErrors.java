@@ -12,6 +12,7 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;
 import java.util.Optional;
@@ -30,6 +31,10 @@ final class ConnectErrors {
 
     static WizardError of(Opening.Failed failed) {
         var server = ConnectionNames.addressOf(failed.connection());
+        var login = LoginTexts.of(failed.trouble().words());
+        if (login.isPresent()) {
+            return new WizardError(Phrase.of("connect.fail.login", server), "", login.get());
+        }
         var trouble = failed.trouble();
         return Troubles.ofSsh(trouble)
                 .map(problem ->
@@ -104,10 +109,6 @@ final class ConnectErrors {
                                     : Phrase.of("connect.fail.key.advice.stock"),
                             Optional.of(useOwn(unusable.connection())));
         };
-    }
-
-    static WizardError singleSignOn(String remote) {
-        return say("singleSignOn", remote, "");
     }
 
     static WizardError tokenWithoutAddress() {

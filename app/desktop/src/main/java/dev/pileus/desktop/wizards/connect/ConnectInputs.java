@@ -2,6 +2,8 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
+import dev.pileus.model.connections.Logins;
+import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
@@ -30,8 +32,9 @@ final class ConnectInputs {
         }
     }
 
-    /// How the console's certificate is added to the server's trust store.
+    /// How the console gains the server's trust.
     enum Introduction {
+        SIGN_ON,
         TOKEN,
         PASSWORD,
         BY_HAND
@@ -134,11 +137,21 @@ final class ConnectInputs {
             return false;
         }
         return switch (way.get()) {
-            case FOUND -> offer.get().filter(Offer::usable).isPresent();
+            case FOUND -> offer.get().isPresent();
             case ADDRESS -> !address.get().isBlank() && isEndpoint(address.get());
             case TOKEN -> readToken() instanceof TokenReading.Usable;
             case SOCKET, SSH -> isEndpoint(socketAddress());
         };
+    }
+
+    /// Selects single sign-on where a server offers it, and never a method that it lacks.
+    void fitIntroduction(Opening.NotTrusted refusal) {
+        if (Logins.isOffered(refusal.server())) {
+            introduction.set(Introduction.SIGN_ON);
+        } else if (introduction.get() == Introduction.SIGN_ON
+                || (introduction.get() == Introduction.PASSWORD && !refusal.passwordMayHelp())) {
+            introduction.set(Introduction.TOKEN);
+        }
     }
 
     /// Returns whether the selected trust method has its input: a usable token or a password.
@@ -146,7 +159,7 @@ final class ConnectInputs {
         return switch (introduction.get()) {
             case TOKEN -> readTrustToken() instanceof TokenReading.Usable;
             case PASSWORD -> !password.get().isEmpty();
-            case BY_HAND -> true;
+            case BY_HAND, SIGN_ON -> true;
         };
     }
 

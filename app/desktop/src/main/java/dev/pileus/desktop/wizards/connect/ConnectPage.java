@@ -3,12 +3,49 @@ package dev.pileus.desktop.wizards.connect;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
 
 /// A page of the connect wizard with the data that it shows, excluding the user's input.
 sealed interface ConnectPage {
+    Phrase SERVER = Phrase.of("connect.step.server");
+    Phrase CERTIFICATE = Phrase.of("connect.step.certificate");
+    Phrase TRUST = Phrase.of("connect.step.trust");
+    Phrase NAME = Phrase.of("connect.step.name");
+    List<Phrase> STEPS = List.of(SERVER, CERTIFICATE, TRUST, NAME);
+
+    default Phrase step() {
+        return switch (this) {
+            case Choose _, Reach _, Unlock _ -> SERVER;
+            case Compare _, Mismatch _ -> CERTIFICATE;
+            case Trust _, Login _ -> TRUST;
+            case Name _ -> NAME;
+        };
+    }
+
+    /// Returns the title of the Next button; empty if the page has none.
+    default Optional<Phrase> nextTitle(ConnectInputs inputs) {
+        var button =
+                switch (this) {
+                    case Choose _, Unlock _ -> "choose";
+                    case Reach _ -> "reach";
+                    case Compare _ -> "compare";
+                    case Mismatch _, Login _ -> "";
+                    case Trust _ ->
+                            inputs.introduction.get() == ConnectInputs.Introduction.BY_HAND
+                                    ? "check"
+                                    : "choose";
+                    case Name _ -> "name";
+                };
+        return button.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("connect.next." + button));
+    }
+
     /// Asks which server to connect to.
     record Choose() implements ConnectPage {}
 
@@ -65,6 +102,9 @@ sealed interface ConnectPage {
             return refusal.connection();
         }
     }
+
+    /// Waits for the login at the identity provider.
+    record Login(SignOn signOn) implements ConnectPage {}
 
     /// Asks for the name under which to save the established connection.
     record Name(ClusterConnection cluster) implements ConnectPage {}

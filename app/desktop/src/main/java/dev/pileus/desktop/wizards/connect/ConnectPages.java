@@ -46,6 +46,7 @@ final class ConnectPages {
             case ConnectPage.Mismatch mismatch ->
                     new FingerprintPages(workflow, messages, lifetime).mismatch(mismatch);
             case ConnectPage.Trust trust -> new TrustPage(workflow, messages, lifetime).open(trust);
+            case ConnectPage.Login(var signOn) -> signOn.open(messages, lifetime);
             case ConnectPage.Name name -> name(name);
         };
     }

@@ -6,10 +6,13 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -51,6 +54,13 @@ public record ConnectServices(
     /// Returns the connector for a route that the user has chosen, or else for the saved routes.
     public Connector connector(Optional<Route> chosen) {
         return chosen.map(connector::via).orElse(connector);
+    }
+
+    IdentityFiles files(SavedConnection connection) {
+        return switch (connection.identity()) {
+            case IdentityChoice.Own _ -> own.files();
+            case IdentityChoice.Files(var files) -> files;
+        };
     }
 
     /// Saves a connection with all member addresses, under a name that no other cluster uses.

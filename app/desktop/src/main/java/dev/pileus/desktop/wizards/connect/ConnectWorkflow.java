@@ -11,6 +11,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
@@ -19,7 +20,6 @@ import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
-import dev.pileus.trust.IdentityFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,13 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// The connect wizard: choose a server, verify its certificate, gain its trust, and name the
 /// connection.
 final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
-    private static final Phrase SERVER = Phrase.of("connect.step.server");
-    private static final Phrase CERTIFICATE = Phrase.of("connect.step.certificate");
-    private static final Phrase TRUST = Phrase.of("connect.step.trust");
-    private static final Phrase NAME = Phrase.of("connect.step.name");
 
     private final ConnectServices services;
     private final StockRemotes remotes;
+    private final Tasks tasks;
     private final Consumer<Result> finished;
     private final ConnectInputs inputs;
     private final ConnectErrors errors = new ConnectErrors(this::useOwnCertificate);
@@ -62,6 +59,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         super(tasks, first);
         this.services = services;
         this.remotes = remotes;
+        this.tasks = tasks;
         this.finished = finished;
         this.inputs = new ConnectInputs(services.time());
         watch(inputs.all());
@@ -99,17 +97,12 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     @Override
     protected List<Phrase> steps() {
-        return List.of(SERVER, CERTIFICATE, TRUST, NAME);
+        return ConnectPage.STEPS;
     }
 
     @Override
     protected Phrase step(ConnectPage page) {
-        return switch (page) {
-            case ConnectPage.Choose _, ConnectPage.Reach _, ConnectPage.Unlock _ -> SERVER;
-            case ConnectPage.Compare _, ConnectPage.Mismatch _ -> CERTIFICATE;
-            case ConnectPage.Trust _ -> TRUST;
-            case ConnectPage.Name _ -> NAME;
-        };
+        return page.step();
     }
 
     @Override
@@ -119,19 +112,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     @Override
     protected Optional<Phrase> nextTitle(ConnectPage page) {
-        var button =
-                switch (page) {
-                    case ConnectPage.Choose _, ConnectPage.Unlock _ -> "choose";
-                    case ConnectPage.Reach _ -> "reach";
-                    case ConnectPage.Compare _ -> "compare";
-                    case ConnectPage.Mismatch _ -> "";
-                    case ConnectPage.Trust _ ->
-                            inputs.introduction.get() == Introduction.BY_HAND ? "check" : "choose";
-                    case ConnectPage.Name _ -> "name";
-                };
-        return button.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Phrase.of("connect.next." + button));
+        return page.nextTitle(inputs);
     }
 
     @Override
@@ -141,7 +122,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Reach _ -> inputs.route.isComplete();
             case ConnectPage.Unlock _ -> !inputs.passphrase.get().isEmpty();
             case ConnectPage.Compare compare -> comparison(compare).allowsToGoOn();
-            case ConnectPage.Mismatch _ -> false;
+            case ConnectPage.Mismatch _, ConnectPage.Login _ -> false;
             case ConnectPage.Trust _ -> inputs.hasTrustInput();
             case ConnectPage.Name name -> !inputs.name.get().isBlank() && nameFault(name).isEmpty();
         };
@@ -155,7 +136,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Unlock unlock -> unlock(unlock.connection());
             case ConnectPage.Compare compare ->
                     open(compare.connection().pinned(compare.fingerprint()));
-            case ConnectPage.Mismatch _ -> back();
+            case ConnectPage.Mismatch _, ConnectPage.Login _ -> back();
             case ConnectPage.Trust trust -> hasTrustInput(trust.connection());
             case ConnectPage.Name(var cluster) -> save(cluster);
         }
@@ -163,7 +144,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     @Override
     protected boolean settlesPagesBefore(ConnectPage page) {
-        return page instanceof ConnectPage.Name;
+        return page instanceof ConnectPage.Name || page instanceof ConnectPage.Login;
     }
 
     @Override
@@ -226,7 +207,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         var target = new Target.Address(Endpoint.parse(address));
         newAttempt();
         await(
-                reaching(ConnectionNames.addressOf(target.endpoint())),
+                Phrase.of("connect.wait.reach", ConnectionNames.addressOf(target.endpoint())),
                 () -> services.connector().resolve(target),
                 resolution -> {
                     switch (resolution) {
@@ -235,7 +216,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                                 fail(ConnectErrors.unknownName(name));
                         case Resolution.Unusable(var fault) -> fail(ConnectErrors.unusable(fault));
                         case Resolution.SingleSignOn(var remote) ->
-                                fail(ConnectErrors.singleSignOn(remote.name()));
+                                open(Connector.connection(remote));
                     }
                 });
     }
@@ -273,6 +254,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                         via -> via.openWithPassword(connection, services.self(), password));
             }
             case BY_HAND -> open(connection);
+            case SIGN_ON -> open(Logins.using(connection));
         }
     }
 
@@ -280,8 +262,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         reach(introducing(connection), connector -> connector.openWithToken(connection, token));
     }
 
-    private static Phrase reaching(String server) {
-        return Phrase.of("connect.wait.reach", server);
+    private static Phrase reaching(SavedConnection connection) {
+        return Phrase.of("connect.wait.reach", ConnectionNames.addressOf(connection));
     }
 
     private static Phrase introducing(SavedConnection connection) {
@@ -327,14 +309,32 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case Opening.IdentityUnusable locked when locked.needsPassphrase() ->
                     show(
                             new ConnectPage.Unlock(
-                                    locked.connection(), files(locked.connection()).key()));
+                                    locked.connection(),
+                                    services.files(locked.connection()).key()));
             case Opening.IdentityUnusable unusable -> fail(errors.of(unusable));
+            case Opening.Failed failed when Logins.hasEnded(failed.trouble()) -> logIn(failed);
             case Opening.Failed failed -> fail(explained(failed));
             case Opening.TokenUnreadable unreadable -> fail(ConnectErrors.of(unreadable));
             case Opening.TokenExpired expired -> fail(ConnectErrors.of(expired));
             case Opening.SecretRefused refused ->
                     fail(ConnectErrors.of(refused, presentedSecret()));
         }
+    }
+
+    private void logIn(Opening.Failed failed) {
+        if (page() instanceof ConnectPage.Login) {
+            fail(ConnectErrors.of(failed));
+            return;
+        }
+        var logins = services.connector(inputs.chosenRoute()).logins();
+        var connection = failed.connection();
+        var signOn = new SignOn(logins, connection, tasks, newAttempt(), this::open);
+        Runnable begin = () -> show(new ConnectPage.Login(signOn.start()));
+        // Without a login no request was sent, so the certificate is still unchecked.
+        await(
+                reaching(connection),
+                () -> logins.obstacle(connection),
+                obstacle -> obstacle.ifPresentOrElse(this::arrived, begin));
     }
 
     private WizardError explained(Opening.Failed failed) {
@@ -346,7 +346,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     private void reach(SavedConnection connection, Function<Connector, Opening> work) {
-        reach(reaching(ConnectionNames.addressOf(connection)), work);
+        reach(reaching(connection), work);
     }
 
     private Introduction presentedSecret() {
@@ -358,17 +358,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             fail(ConnectErrors.stillNotTrusted(refusal.connection()));
             return;
         }
-        if (!refusal.passwordMayHelp() && inputs.introduction.get() == Introduction.PASSWORD) {
-            inputs.introduction.set(Introduction.TOKEN);
-        }
-        show(new ConnectPage.Trust(refusal, files(refusal.connection()).certificate()));
-    }
-
-    private IdentityFiles files(SavedConnection connection) {
-        return switch (connection.identity()) {
-            case IdentityChoice.Own _ -> services.own().files();
-            case IdentityChoice.Files(var files) -> files;
-        };
+        inputs.fitIntroduction(refusal);
+        show(new ConnectPage.Trust(refusal, services.files(refusal.connection()).certificate()));
     }
 
     /// Asks for a name for the opened connection. Finishes at once instead if the connection was

@@ -12,6 +12,7 @@ import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
+import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
@@ -238,8 +239,7 @@ public final class Connections {
             case Resolution.UnknownName(var name, var _, var _) ->
                     say(ConnectErrors.unknownName(name));
             case Resolution.Unusable(var fault) -> say(ConnectErrors.unusable(fault));
-            case Resolution.SingleSignOn(var remote) ->
-                    say(ConnectErrors.singleSignOn(remote.name()));
+            case Resolution.SingleSignOn(var remote) -> switchTo(Connector.connection(remote));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
@@ -107,6 +108,8 @@ public final class LastCluster {
                     connections.opened(new ConnectWorkflow.Result(cluster, connection));
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     connections.switchTo(connection);
+            case Opening.Failed failed when Logins.hasEnded(failed.trouble()) ->
+                    connections.switchTo(connection);
             case Opening.Failed failed when Troubles.ofSsh(failed.trouble()).isEmpty() ->
                     tell(connection, ConnectErrors.of(failed).headline());
             default ->
@@ -142,7 +145,7 @@ public final class LastCluster {
     private Optional<SavedConnection> remote(String id) {
         return services.remotes().get().remotes().stream()
                 .map(Offer::of)
-                .filter(offer -> offer.usable() && offer.id().equals(id))
+                .filter(offer -> offer.id().equals(id))
                 .map(Offer::connection)
                 .findFirst();
     }

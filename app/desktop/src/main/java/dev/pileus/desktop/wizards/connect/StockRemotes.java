@@ -79,14 +79,12 @@ final class StockRemotes {
     /// @param product Incus or LXD, after the client that has the remote
     /// @param where its addresses
     /// @param knowledge a note on its authentication, e.g. that its certificate is already known
-    /// @param usable false for single sign-on, which the console does not support
     record Offer(
             String id,
             String name,
             String product,
             Phrase where,
             Phrase knowledge,
-            boolean usable,
             boolean isDefault,
             SavedConnection connection) {
         static Offer of(Remote remote) {
@@ -96,13 +94,8 @@ final class StockRemotes {
                     product(remote.client()),
                     where(remote.endpoints()),
                     knowledge(remote),
-                    usable(remote),
                     remote.isDefault(),
                     Connector.connection(remote));
-        }
-
-        private static boolean usable(Remote remote) {
-            return remote.authentication() == Remote.Authentication.CERTIFICATE;
         }
 
         private static String product(StockClient client) {
@@ -122,7 +115,7 @@ final class StockRemotes {
         }
 
         private static Phrase knowledge(Remote remote) {
-            if (!usable(remote)) {
+            if (remote.authentication() == Remote.Authentication.SINGLE_SIGN_ON) {
                 return Phrase.of("connect.found.singleSignOn");
             }
             if (remote.endpoints().stream().allMatch(Endpoint.Unix.class::isInstance)) {

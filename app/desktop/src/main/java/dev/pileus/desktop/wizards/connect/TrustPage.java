@@ -8,6 +8,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Introduction;
 import dev.pileus.model.connections.ConnectionNames;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
@@ -16,8 +17,8 @@ import java.util.ArrayList;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/// Draws the page that adds the console's certificate to a server's trust store: by trust token, by
-/// trust password or by hand.
+/// Draws the page that gains a server's trust: by single sign-on, trust token, trust password or by
+/// hand.
 final class TrustPage {
     private static final String CLIENT = "pileus";
 
@@ -36,6 +37,15 @@ final class TrustPage {
     Node open(ConnectPage.Trust page) {
         var refusal = page.refusal();
         var ways = new ArrayList<Choice<Introduction>>();
+        if (Logins.isOffered(refusal.server())) {
+            ways.add(
+                    introduction(
+                            Introduction.SIGN_ON,
+                            "connect-trust-sign-on",
+                            "connect.trust.bySignOn",
+                            new Form(messages, lifetime)
+                                    .explanation(Phrase.of("connect.trust.signOn"))));
+        }
         ways.add(
                 introduction(
                         Introduction.TOKEN,
