@@ -86,6 +86,10 @@ public final class EventStream implements AutoCloseable {
         for (var endpoint : calls.transport().addresses().inOrder()) {
             var connection = new EventConnection(calls, endpoint, request, new Sink());
             var cause = connection.follow();
+            if (Faults.concernsLogin(cause)) {
+                failedRounds++;
+                return cause;
+            }
             calls.transport().addresses().failed(endpoint);
             if (closed.getCount() == 0) {
                 return cause;

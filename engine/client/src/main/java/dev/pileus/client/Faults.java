@@ -25,6 +25,11 @@ import javax.net.ssl.SSLException;
 final class Faults {
     private Faults() {}
 
+    /// Returns whether a request has failed for want of a login, whatever its route.
+    static boolean concernsLogin(Throwable fault) {
+        return cause(fault, OidcException.class).isPresent();
+    }
+
     static Failure explain(IOException fault, Endpoint endpoint, CallProgress progress) {
         var login = cause(fault, OidcException.class);
         if (login.isPresent()) {

@@ -234,7 +234,10 @@ final class HttpClients implements AutoCloseable {
     /// another name counts as untrusted.
     Failure explain(IOException fault, Endpoint endpoint, CallProgress progress) {
         var tunnel = route.tunnel();
-        if (tunnel.isPresent() && route.carries(endpoint) && !progress.isConnected()) {
+        if (tunnel.isPresent()
+                && route.carries(endpoint)
+                && !progress.isConnected()
+                && !Faults.concernsLogin(fault)) {
             return Faults.overSsh(fault, tunnel.get().host());
         }
         var presented =
