@@ -124,7 +124,7 @@ class LoginIT {
                 });
         var count =
                 new InstanceExec(
-                        List.of("wc", "-c", "/upload"),
+                        List.of("busybox", "wc", "-c", "/upload"),
                         Map.of(),
                         true,
                         true,
