@@ -1,10 +1,12 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.Response;
@@ -41,9 +43,14 @@ final class Exchange<T> {
     /// connection was already closed. Throws [ClientException] for everything but a `sync` or
     /// `async` answer.
     T run(HttpClients wire, Duration limit) {
+        var deadline = Deadline.in(limit);
         try {
             return once(wire, limit);
         } catch (ClientException e) {
+            if (isHandshakeCut(e)) {
+                progress = new CallProgress();
+                return once(wire, deadline.left());
+            }
             if (!progress.isStale()) {
                 throw e;
             }
@@ -56,6 +63,14 @@ final class Exchange<T> {
             progress = new CallProgress();
             return once(wire, limit);
         }
+    }
+
+    /// Returns whether the server has closed the connection during the TLS handshake. Incus does so
+    /// after three seconds, which a JVM's first handshake can exceed on a busy computer.
+    private boolean isHandshakeCut(ClientException failed) {
+        return !progress.isSent()
+                && failed.failure() instanceof Failure.ConnectionLost
+                && failed.getCause() instanceof SSLHandshakeException;
     }
 
     private T once(HttpClients wire, Duration limit) {
