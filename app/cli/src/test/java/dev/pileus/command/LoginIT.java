@@ -20,6 +20,7 @@ import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
 import dev.pileus.testkit.Command;
@@ -181,7 +182,14 @@ class LoginIT {
                     3,
                     "confirm");
             var settling = threads.submit(() -> run("maintain", "resume", "--answer=confirm"));
-            await().atMost(PATIENCE).until(() -> run("maintain", "status").status() == 6);
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            open.api()
+                                    .profiles()
+                                    .get("default", RunProgress.PROFILE)
+                                    .value()
+                                    .config()
+                                    .containsValue("SETTLE"));
             provider.revokeAll();
             assertResult(settling.get(), 3, "Log in again");
 
@@ -224,8 +232,8 @@ class LoginIT {
                 "another certificate");
         assertResult(
                 logIn(provider, address, "--fingerprint=" + cluster.fingerprint()), 0, "is saved");
-        cluster.stopDaemon("m2");
-        assertResult(logIn(provider, address), 0, "Logged in");
+        assertResult(
+                pileus().run("maintain", "versions", "--connect", address), 0, "All members serve");
     }
 
     private static void awaitExpiry() {
