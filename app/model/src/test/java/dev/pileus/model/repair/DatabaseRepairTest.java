@@ -91,7 +91,8 @@ class DatabaseRepairTest {
 
         assertThat(earlier.with(probes).recipes().contains(new Recipe.Recover("m3")))
                 .isEqualTo(recovers);
-        assertThat(said(outcome).contains("The proxy fails")).isEqualTo(!recovers);
+        assertThat(said(outcome).contains("The proxy or the ssh tunnel fails"))
+                .isEqualTo(!recovers);
     }
 
     @Test
