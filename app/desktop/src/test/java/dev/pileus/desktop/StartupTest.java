@@ -7,6 +7,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
@@ -65,6 +66,18 @@ class StartupTest {
         Files.writeString(file, LockedKeys.PASSPHRASE + "\r\n");
         assertThatThrownBy(() -> start("--passphrase-file", file.toString()))
                 .hasMessageStartingWith("Nothing listens");
+    }
+
+    @Test
+    void takesTheRouteThatIsGiven() throws IOException {
+        var file = Files.writeString(directory.resolve("passphrase"), LockedKeys.PASSPHRASE);
+        var closed = ConnectionNames.addressOf(services.book().connections().getFirst());
+
+        assertThatThrownBy(() ->
+                        start("--passphrase-file", file.toString(), "--via", "ssh://" + closed))
+                .hasMessageContainingAll(
+                        "tunnel through " + closed + " is broken", "Connection refused");
+        assertThatThrownBy(() -> start("--via", "gate")).hasMessageContaining("ssh://USER@HOST");
     }
 
     private Startup.Start start(String... more) throws StartException {
