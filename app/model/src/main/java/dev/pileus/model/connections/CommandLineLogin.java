@@ -1,9 +1,10 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.internal.TextEncoding;
+import dev.pileus.api.internal.TextEncoding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -35,7 +36,8 @@ public final class CommandLineLogin {
     /// Decrypts the connection's key with the first line of a file.
     private void unlock(SavedConnection connection, Path file) throws LoginException {
         try {
-            connector.unlock(connection, TextEncoding.firstLine(file).toCharArray());
+            connector.unlock(
+                    connection, TextEncoding.firstLine(Files.newInputStream(file)).toCharArray());
         } catch (IdentityException unusable) {
             throw new LoginException(
                     Phrase.of("opening.identity", String.valueOf(unusable.getMessage())));

@@ -1,7 +1,7 @@
 package dev.pileus.api.yaml;
 
+import dev.pileus.api.internal.TextEncoding;
 import dev.pileus.api.yaml.YamlException.Fault;
-import dev.pileus.base.internal.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package dev.pileus.base.internal;
+package dev.pileus.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +20,6 @@ class TextEncodingTest {
                         folder.resolve("phrase"),
                         (marked ? "\ufeff" : "") + "合言葉 \r\nmore",
                         charset);
-        assertThat(TextEncoding.firstLine(file)).isEqualTo("合言葉 ");
+        assertThat(TextEncoding.firstLine(Files.newInputStream(file))).isEqualTo("合言葉 ");
     }
 }

@@ -1,14 +1,13 @@
-package dev.pileus.base.internal;
+package dev.pileus.api.internal;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /// Decodes text files that users bring: UTF-8, or UTF-16 with a byte order mark, which Windows
 /// PowerShell writes.
@@ -21,11 +20,11 @@ public final class TextEncoding {
         return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
-    /// Reads the first line of a file or a pipe, without a byte order mark.
+    /// Reads the first line of a file or a pipe, without a byte order mark, and closes it.
     ///
     /// @throws IOException also for any other encoding
-    public static String firstLine(Path file) throws IOException {
-        try (var bytes = new PushbackInputStream(Files.newInputStream(file), 2)) {
+    public static String firstLine(InputStream file) throws IOException {
+        try (var bytes = new PushbackInputStream(file, 2)) {
             var start = bytes.readNBytes(2);
             bytes.unread(start);
             var line =
