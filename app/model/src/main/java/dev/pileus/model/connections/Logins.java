@@ -2,6 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.ServerClient;
@@ -16,6 +17,7 @@ import dev.pileus.model.connections.CommandLineLogin.LoginException;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.internal.LoginTexts;
+import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -144,18 +146,32 @@ public final class Logins {
         return new LoginSession(file, new ProviderClient(this::route), time);
     }
 
-    /// Binds a login to what authenticates the cluster: the pinned certificate, or else an address
-    /// with its authority. A name would hand the token to the next cluster of that name.
     private LoginFile file(SavedConnection connection) {
-        if (connection.pin().isPresent()) {
-            return new LoginFile(directory, connection.pin().get().hex());
-        }
+        return new LoginFile(directory, clusterOf(connection));
+    }
+
+    /// Returns what authenticates a cluster: the pinned certificate, or else the certified name
+    /// with its port and authority. Another cluster may have the same connection name, and may list
+    /// any address as a member's.
+    private static String clusterOf(SavedConnection connection) {
         var authority = connection.authority().file().map(file -> " " + file).orElse("");
-        var files =
+        return connection
+                .pin()
+                .map(Fingerprint::hex)
+                .orElseGet(() -> certifiedAddress(connection) + authority);
+    }
+
+    private static Endpoint certifiedAddress(SavedConnection connection) {
+        var name = connection.authority().serverName();
+        var address =
                 connection.endpoints().stream()
-                        .map(endpoint -> new LoginFile(directory, endpoint + authority))
-                        .toList();
-        return files.stream().filter(LoginFile::wasUsed).findFirst().orElse(files.getFirst());
+                        .filter(one ->
+                                one instanceof Endpoint.Https https && https.host().equals(name))
+                        .findFirst()
+                        .orElse(connection.endpoints().getFirst());
+        return !name.isEmpty() && address instanceof Endpoint.Https https
+                ? new Endpoint.Https(name, https.port())
+                : address;
     }
 
     private OkHttpClient route(HttpUrl url, OkHttpClient direct) {

@@ -10,6 +10,7 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.StandInProvider;
+import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,35 @@ class LoginsTest {
         connector().logins().logoutAll();
         assertThat(failure(connection)).contains("pileus login");
         assertThat(server.served).isEmpty();
+    }
+
+    @Test
+    void sendsNoTokenToAClusterThatListsTheAddressOfAnother() throws Exception {
+        var authority = new TestAuthority();
+        var file = Optional.of(authority.writeTo(home.resolve("client.ca")));
+        var pinned = server.start(authority.issue("east.test"));
+        var east = pinned.trusting(Optional.empty(), new Authority(file, "east.test"));
+        var other = new SignOnServer(provider);
+        try {
+            var west =
+                    Logins.using(other.start(authority.issue("west.test")))
+                            .trusting(Optional.empty(), new Authority(file, "west.test"));
+            provider.approve();
+            open(connector().logins().begin(east).await()).close();
+
+            var opening =
+                    connector()
+                            .open(
+                                    west.at(
+                                            List.of(
+                                                    west.endpoints().getFirst(),
+                                                    east.endpoints().getFirst())));
+
+            assertThat(other.served).isEmpty();
+            assertThat(Logins.hasEnded(((Opening.Failed) opening).trouble())).isTrue();
+        } finally {
+            other.stop();
+        }
     }
 
     private String failure(SavedConnection connection) throws IOException {

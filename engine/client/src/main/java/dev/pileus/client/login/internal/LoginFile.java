@@ -74,11 +74,6 @@ public final class LoginFile {
         return clusters;
     }
 
-    /// Returns whether a login was ever stored here, even if it has ended.
-    public boolean wasUsed() {
-        return Files.exists(lock);
-    }
-
     /// Reads the login. A damaged file, and the file of another cluster, count as none.
     Optional<StoredLogin> read() throws OidcException {
         try {
