@@ -119,7 +119,7 @@ public final class ConnectOptions {
     }
 
     static Resolution.Found found(Invocation invocation, Connector connector, Target wanted) {
-        var resolution = connector.resolve(wanted);
+        var resolution = connector.find(wanted);
         if (resolution instanceof Resolution.Found found) {
             return found;
         }

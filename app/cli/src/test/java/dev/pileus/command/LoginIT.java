@@ -268,7 +268,7 @@ class LoginIT {
         var connector =
                 new Connector(
                         ConnectionBook.in(directory), pileus()::remotes, own, Clock.systemUTC());
-        var found = (Resolution.Found) connector.resolve(Target.parse("prod"));
+        var found = (Resolution.Found) connector.find(Target.parse("prod"));
         return ((Opening.Opened) connector.open(found.connection())).cluster();
     }
 

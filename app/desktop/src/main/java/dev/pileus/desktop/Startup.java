@@ -42,7 +42,7 @@ final class Startup {
         var texts = new OpeningTexts(messages);
         var token = options.token();
         boolean person = !options.captures();
-        var resolution = services.connector().resolve(target);
+        var resolution = services.connector().find(target);
         if (!(resolution instanceof Resolution.Found(var connection, var origin))) {
             throw new StartException(texts.of(resolution));
         }

@@ -25,25 +25,46 @@ final class Directory {
         this.remotes = remotes;
     }
 
+    /// Resolves a target for [Connector#resolve].
     Resolution resolve(Target target) {
+        return resolve(target, false);
+    }
+
+    Resolution find(Target target) {
+        return resolve(target, true);
+    }
+
+    /// Resolves a target.
+    ///
+    /// @param signOn whether a remote with single sign-on counts as found
+    private Resolution resolve(Target target, boolean signOn) {
         return switch (target) {
-            case Target.Address(var endpoint) -> byAddress(endpoint);
+            case Target.Address(var endpoint) -> byAddress(endpoint, signOn);
             case Target.Name(var name) ->
                     book.named(name)
                             .map(Directory::saved)
                             // Reports a faulty saved entry instead of using a remote of the same
                             // name, which would lack its production and read-only marks.
                             .or(() -> book.fault(name).map(Resolution.Unusable::new))
-                            .or(() -> remotes.get().named(name).map(Directory::stock))
+                            .or(() ->
+                                    remotes.get().named(name).map(remote -> stock(remote, signOn)))
                             .orElseGet(() -> unknown(name, name));
             case Target.RemoteOf(var client, var name) ->
                     remotes.get().remotes().stream()
                             .filter(remote -> remote.client() == client)
                             .filter(remote -> remote.name().equals(name))
                             .findFirst()
-                            .map(Directory::stock)
+                            .map(remote -> stock(remote, signOn))
                             .orElseGet(() -> unknown(target.toString(), name));
         };
+    }
+
+    static SavedConnection asConfigured(Remote remote) {
+        return signsOn(remote) ? Logins.using(connection(remote)) : connection(remote);
+    }
+
+    private static boolean signsOn(Remote remote) {
+        return remote.authentication() == Authentication.SINGLE_SIGN_ON;
     }
 
     static SavedConnection connection(Remote remote) {
@@ -51,11 +72,9 @@ final class Directory {
                 remote.name(),
                 remote.endpoints(),
                 remote.pinned().map(Fingerprint::of),
-                remote.authentication() == Authentication.SINGLE_SIGN_ON
-                        ? Logins.CHOICE
-                        : remote.identity()
-                                .<IdentityChoice>map(IdentityChoice.Files::new)
-                                .orElseGet(IdentityChoice.Own::new),
+                remote.identity()
+                        .<IdentityChoice>map(IdentityChoice.Files::new)
+                        .orElseGet(IdentityChoice.Own::new),
                 remote.project(),
                 SavedConnection.ConnectionMark.NONE,
                 authority(remote));
@@ -74,10 +93,13 @@ final class Directory {
     }
 
     /// Resolves an address. A known one reuses its pinned fingerprint and client certificate.
-    private Resolution byAddress(Endpoint endpoint) {
+    private Resolution byAddress(Endpoint endpoint, boolean signOn) {
         return book.at(endpoint)
                 .map(Directory::saved)
-                .or(() -> stockAt(endpoint).map(Directory::stock))
+                .or(() ->
+                        stockAt(endpoint)
+                                .filter(remote -> signOn || !signsOn(remote))
+                                .map(remote -> stock(remote, signOn)))
                 .orElseGet(() ->
                         new Resolution.Found(
                                 fresh(endpoint, List.of(endpoint)), Origin.NEW_ADDRESS));
@@ -105,8 +127,10 @@ final class Directory {
         return new Resolution.Found(connection, Origin.SAVED);
     }
 
-    private static Resolution stock(Remote remote) {
-        return new Resolution.Found(connection(remote), Origin.STOCK_REMOTE);
+    private static Resolution stock(Remote remote, boolean signOn) {
+        return signsOn(remote) && !signOn
+                ? new Resolution.SingleSignOn(remote)
+                : new Resolution.Found(asConfigured(remote), Origin.STOCK_REMOTE);
     }
 
     /// Explains why a name was not found: reports the remote's entry if that is faulty, or else

@@ -32,7 +32,7 @@ public sealed interface Resolution {
     /// @param fault names the entry and what is wrong with it
     record Unusable(Phrase fault) implements Resolution {}
 
-    /// Never returned: a remote with single sign-on is [Found], and opens after a login.
+    /// The remote uses single sign-on. [Connector#asConfigured] returns its settings.
     record SingleSignOn(Remote remote) implements Resolution {}
 
     /// The source of a connection's settings.

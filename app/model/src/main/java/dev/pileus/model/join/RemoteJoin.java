@@ -114,11 +114,11 @@ public record RemoteJoin(Connector connector, String certificate) {
     /// Resolves a socket path, the name of a saved connection or remote, or an address.
     private Resolution resolve(String where) {
         if (where.startsWith("/")) {
-            return connector.resolve(Target.parse("unix:" + where));
+            return connector.find(Target.parse("unix:" + where));
         }
-        var resolution = connector.resolve(Target.parse(where));
+        var resolution = connector.find(Target.parse(where));
         return resolution instanceof Resolution.UnknownName
-                ? connector.resolve(Target.parse("https://" + where))
+                ? connector.find(Target.parse("https://" + where))
                 : resolution;
     }
 

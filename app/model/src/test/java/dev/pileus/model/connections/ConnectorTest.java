@@ -102,7 +102,7 @@ class ConnectorTest {
     }
 
     @Test
-    void findsARemoteWithSingleSignOn() {
+    void findsARemoteThatResolvesToSingleSignOn() {
         var remote =
                 new Remote(
                         "sso",
@@ -115,8 +115,12 @@ class ConnectorTest {
                         false,
                         directory);
         remotes.add(remote);
-        assertThat(resolve("sso"))
-                .isEqualTo(resolve("https://i:8443"))
+        assertThat(resolve("sso")).isEqualTo(new Resolution.SingleSignOn(remote));
+        assertThat(((Resolution.Found) resolve("https://i:8443")).origin())
+                .isEqualTo(Resolution.Origin.NEW_ADDRESS);
+        assertThat(Connector.connection(remote).identity()).isEqualTo(new IdentityChoice.Own());
+        assertThat(connector.find(Target.parse("sso")))
+                .isEqualTo(connector.find(Target.parse("https://i:8443")))
                 .isInstanceOfSatisfying(
                         Resolution.Found.class,
                         found -> assertThat(Logins.isUsedBy(found.connection())).isTrue());

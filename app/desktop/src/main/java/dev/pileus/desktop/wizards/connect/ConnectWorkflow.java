@@ -208,7 +208,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         newAttempt();
         await(
                 Phrase.of("connect.wait.reach", ConnectionNames.addressOf(target.endpoint())),
-                () -> services.connector().resolve(target),
+                () -> services.connector().find(target),
                 resolution -> {
                     switch (resolution) {
                         case Resolution.Found(var connection, var _) -> open(connection);
@@ -216,7 +216,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                                 fail(ConnectErrors.unknownName(name));
                         case Resolution.Unusable(var fault) -> fail(ConnectErrors.unusable(fault));
                         case Resolution.SingleSignOn(var remote) ->
-                                open(Connector.connection(remote));
+                                open(Connector.asConfigured(remote));
                     }
                 });
     }

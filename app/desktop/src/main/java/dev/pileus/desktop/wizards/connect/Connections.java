@@ -129,7 +129,7 @@ public final class Connections {
         tasks.start(
                 "resolve target",
                 lifetime,
-                () -> services.connector().resolve(target),
+                () -> services.connector().find(target),
                 resolution -> resolved(resolution, route),
                 failed -> say(WizardError.unexpected(failed)));
     }
@@ -239,7 +239,7 @@ public final class Connections {
             case Resolution.UnknownName(var name, var _, var _) ->
                     say(ConnectErrors.unknownName(name));
             case Resolution.Unusable(var fault) -> say(ConnectErrors.unusable(fault));
-            case Resolution.SingleSignOn(var remote) -> switchTo(Connector.connection(remote));
+            case Resolution.SingleSignOn(var remote) -> switchTo(Connector.asConfigured(remote));
         }
     }
 

@@ -95,7 +95,7 @@ final class StockRemotes {
                     where(remote.endpoints()),
                     knowledge(remote),
                     remote.isDefault(),
-                    Connector.connection(remote));
+                    Connector.asConfigured(remote));
         }
 
         private static String product(StockClient client) {
