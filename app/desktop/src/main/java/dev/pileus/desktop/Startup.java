@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.CommandLineLogin;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
@@ -29,8 +30,8 @@ final class Startup {
         ///   none
         record Connected(ClusterConnection connection, String remote) implements Start {}
 
-        /// The user must verify a fingerprint or enter a token, password or passphrase in the
-        /// connection wizard.
+        /// The user must log in, verify a fingerprint, or enter a token, password or passphrase in
+        /// the connection wizard.
         record Ask(Target target) implements Start {}
     }
 
@@ -66,6 +67,9 @@ final class Startup {
                     new Start.Ask(target);
             case Opening.IdentityUnusable locked
                     when locked.needsPassphrase() && person && token.isEmpty() ->
+                    new Start.Ask(target);
+            case Opening.Failed(_, var trouble)
+                    when person && (Logins.hasEnded(trouble) || Logins.isRejected(trouble)) ->
                     new Start.Ask(target);
             default -> throw new StartException(texts.of(opening));
         };

@@ -109,6 +109,8 @@ class SingleSignOnIT {
             provider.approve();
             window.awaitSaid("The server rejects the token");
             window.photograph("sign-on-refused");
+            window.click("#wizard-remedy");
+            assertThat(code(window)).isEqualTo(StandInProvider.CODE);
         }
     }
 

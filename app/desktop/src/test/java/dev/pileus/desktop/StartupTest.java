@@ -9,6 +9,7 @@ import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
 import java.io.IOException;
@@ -78,6 +79,15 @@ class StartupTest {
                 .hasMessageContainingAll(
                         "tunnel through " + closed + " is broken", "Connection refused");
         assertThatThrownBy(() -> start("--via", "gate")).hasMessageContaining("ssh://USER@HOST");
+    }
+
+    @Test
+    void asksForAMissingLoginInTheWindow() throws Exception {
+        services.book().save(Logins.using(services.book().connections().getFirst()));
+
+        assertThat(start()).isEqualTo(new Startup.Start.Ask(EAST));
+        assertThatThrownBy(() -> start("--dump", "x.json"))
+                .hasMessageContaining("pileus login --connect east");
     }
 
     private Startup.Start start(String... more) throws StartException {

@@ -73,8 +73,17 @@ public final class Logins {
 
     /// Returns whether only a new login helps; false while the provider is merely unavailable.
     public static boolean hasEnded(Trouble trouble) {
+        return reports(trouble, LoginProblem.ENDED);
+    }
+
+    /// Returns whether the server refuses the stored login, so that a new one may help.
+    public static boolean isRejected(Trouble trouble) {
+        return reports(trouble, LoginProblem.TOKEN_REJECTED);
+    }
+
+    private static boolean reports(Trouble trouble, LoginProblem problem) {
         return trouble instanceof Trouble.NotTrusted(var words)
-                && LoginProblem.in(words).equals(Optional.of(LoginProblem.ENDED));
+                && LoginProblem.in(words).equals(Optional.of(problem));
     }
 
     /// Returns what prevents a login, such as an unconfirmed certificate; empty if the server

@@ -58,14 +58,20 @@ final class ConnectErrors {
     ///
     /// @param repair opens the cluster although it does not answer
     static WizardError ofKnown(Opening.Failed failed, Runnable repair) {
-        var error = of(failed);
         return Troubles.mayNeedRepair(failed.trouble())
-                ? new WizardError(
-                        error.headline(),
-                        error.words(),
-                        error.advice(),
-                        Optional.of(new Remedy(Phrase.of("repair.do"), repair)))
-                : error;
+                ? offering(failed, new Remedy(Phrase.of("repair.do"), repair))
+                : of(failed);
+    }
+
+    /// Describes a login that the server does not accept, and offers a new one.
+    static WizardError ofLogin(Opening.Failed failed, Runnable logIn) {
+        return offering(failed, new Remedy(Phrase.of("connect.login"), logIn));
+    }
+
+    private static WizardError offering(Opening.Failed failed, Remedy remedy) {
+        var error = of(failed);
+        return new WizardError(
+                error.headline(), error.words(), error.advice(), Optional.of(remedy));
     }
 
     static WizardError stillNotTrusted(SavedConnection connection) {

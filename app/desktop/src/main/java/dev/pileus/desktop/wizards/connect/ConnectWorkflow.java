@@ -312,7 +312,10 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                                     locked.connection(),
                                     services.files(locked.connection()).key()));
             case Opening.IdentityUnusable unusable -> fail(errors.of(unusable));
-            case Opening.Failed failed when Logins.hasEnded(failed.trouble()) -> logIn(failed);
+            case Opening.Failed failed
+                    when Logins.hasEnded(failed.trouble())
+                            && !(page() instanceof ConnectPage.Login) ->
+                    logIn(failed.connection());
             case Opening.Failed failed -> fail(explained(failed));
             case Opening.TokenUnreadable unreadable -> fail(ConnectErrors.of(unreadable));
             case Opening.TokenExpired expired -> fail(ConnectErrors.of(expired));
@@ -321,13 +324,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         }
     }
 
-    private void logIn(Opening.Failed failed) {
-        if (page() instanceof ConnectPage.Login) {
-            fail(ConnectErrors.of(failed));
-            return;
-        }
+    private void logIn(SavedConnection connection) {
         var logins = services.connector(inputs.chosenRoute()).logins();
-        var connection = failed.connection();
         var signOn = new SignOn(logins, connection, tasks, newAttempt(), this::open);
         Runnable begin = () -> show(new ConnectPage.Login(signOn.start()));
         // Without a login no request was sent, so the certificate is still unchecked.
@@ -339,6 +337,9 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     private WizardError explained(Opening.Failed failed) {
         var connection = failed.connection();
+        if (Logins.hasEnded(failed.trouble()) || Logins.isRejected(failed.trouble())) {
+            return ConnectErrors.ofLogin(failed, () -> logIn(connection));
+        }
         return firstPage() instanceof ConnectPage.Reach(var picked) && picked.equals(connection)
                 ? ConnectErrors.ofKnown(
                         failed, () -> reach(connection, via -> via.openUnanswered(connection)))

@@ -108,7 +108,8 @@ public final class LastCluster {
                     connections.opened(new ConnectWorkflow.Result(cluster, connection));
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     connections.switchTo(connection);
-            case Opening.Failed failed when Logins.hasEnded(failed.trouble()) ->
+            case Opening.Failed failed
+                    when Logins.hasEnded(failed.trouble()) || Logins.isRejected(failed.trouble()) ->
                     connections.switchTo(connection);
             case Opening.Failed failed when Troubles.ofSsh(failed.trouble()).isEmpty() ->
                     tell(connection, ConnectErrors.of(failed).headline());
