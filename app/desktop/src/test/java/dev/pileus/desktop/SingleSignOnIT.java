@@ -48,6 +48,8 @@ class SingleSignOnIT {
                     TIMEOUT,
                     image -> image.link() instanceof Link.Interrupted);
             window.awaitSaid(ENDED);
+            // Only the localised text has the full stop.
+            window.awaitSaid("or the login has ended.");
             window.photographInAllLooks("sign-on-ended");
 
             window.click("#banner-choice");

@@ -12,6 +12,7 @@ import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +77,7 @@ final class HistoryTexts {
             case Occurrence.StatusChanged(var _, var _, var message) -> States.remark(message);
             case Occurrence.LeaderMoved(var before) -> Phrase.of("activity.led", before);
             case Occurrence.OperationFailed(var _, var error) -> Phrase.verbatim(error);
-            case Occurrence.ConnectionLost(var trouble) -> Phrase.verbatim(trouble.words());
+            case Occurrence.ConnectionLost(var trouble) -> LoginTexts.orVerbatim(trouble.words());
             case Occurrence.ConnectionBack() -> Phrase.verbatim("");
         };
     }

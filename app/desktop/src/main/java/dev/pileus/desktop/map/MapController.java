@@ -18,6 +18,7 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.store.internal.Restarts;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -354,7 +355,10 @@ public final class MapController {
         if (shown.pending().contains(Part.INSTANCES)) {
             remark = messages.text("map.loading.instances");
         } else if (unread.isPresent() && !footer.previewsFailure().get()) {
-            remark = messages.text("map.instances.outdated", unread.get().reason());
+            remark =
+                    messages.text(
+                            "map.instances.outdated",
+                            messages.text(LoginTexts.orVerbatim(unread.get().reason())));
         } else if (footer.previewsFailure().get() && members.isEmpty()) {
             remark = messages.text("map.whatIf.hint");
         } else if (footer.previewsFailure().get()) {

@@ -6,6 +6,7 @@ import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,7 +75,9 @@ final class TableHints {
 
     private Optional<String> trouble(ClusterImage image) {
         return table.doubt(image)
-                .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null);
+                .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null)
+                .map(LoginTexts::orVerbatim)
+                .map(messages::text);
     }
 
     private Node nothingMatches(String filter) {

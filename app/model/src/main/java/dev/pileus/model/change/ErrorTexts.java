@@ -47,8 +47,7 @@ public final class ErrorTexts {
             case Failure.NoAnswer _ -> Phrase.of("plan.result.noAnswer");
             case Failure.ConnectionLost(var detail) -> Phrase.of("plan.error.lost", detail);
             case Failure.Unreachable _ -> Phrase.of("plan.error.unreachable", failed.reason());
-            case Failure.NotTrusted(var words) ->
-                    LoginTexts.of(words).orElse(Phrase.verbatim(words));
+            case Failure.NotTrusted(var words) -> LoginTexts.orVerbatim(words);
             default -> Phrase.verbatim(failed.reason());
         };
     }

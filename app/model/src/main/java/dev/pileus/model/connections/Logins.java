@@ -191,7 +191,7 @@ public final class Logins {
 
     private static LoginException explained(Exception failed) {
         var words = String.valueOf(failed.getMessage());
-        return new LoginException(LoginTexts.of(words).orElse(Phrase.verbatim(words)));
+        return new LoginException(LoginTexts.orVerbatim(words));
     }
 
     /// A login that waits for the user's confirmation in a browser.

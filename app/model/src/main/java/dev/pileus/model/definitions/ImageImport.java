@@ -9,6 +9,8 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
@@ -17,6 +19,7 @@ import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -175,7 +178,7 @@ public record ImageImport(
         try {
             return new ClientSource(cluster.api()).images();
         } catch (TroubleException failure) {
-            throw new FailedException(Phrase.verbatim(failure.trouble().words()));
+            throw new FailedException(LoginTexts.orVerbatim(failure.trouble().words()));
         }
     }
 

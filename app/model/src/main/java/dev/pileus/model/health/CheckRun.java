@@ -13,6 +13,7 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +68,8 @@ final class CheckRun {
     /// given parts of its state are current; otherwise records why the check cannot run.
     boolean has(Part... parts) {
         if (image.link() instanceof Link.Interrupted(var trouble, var since)) {
-            return couldNotCheck(Phrase.of("health.gap.link", since, trouble.words()));
+            return couldNotCheck(
+                    Phrase.of("health.gap.link", since, LoginTexts.orVerbatim(trouble.words())));
         }
         var doubts =
                 Stream.concat(Stream.of(Part.SERVER, Part.MEMBERS), Stream.of(parts))

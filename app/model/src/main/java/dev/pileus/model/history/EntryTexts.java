@@ -12,6 +12,7 @@ import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.internal.WorkEntries;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +163,9 @@ public final class EntryTexts {
             case FailedOperation(var _, var _, var error) when error.isEmpty() ->
                     List.of(Phrase.of("history.withheld"));
             case StatusChange _, FailedOperation _, LinkLoss _ ->
-                    message(entry).isEmpty() ? List.of() : List.of(Phrase.verbatim(message(entry)));
+                    message(entry).isEmpty()
+                            ? List.of()
+                            : List.of(LoginTexts.orVerbatim(message(entry)));
         };
     }
 

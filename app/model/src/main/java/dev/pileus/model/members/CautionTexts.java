@@ -8,6 +8,7 @@ import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.Optional;
 
@@ -176,7 +177,7 @@ public final class CautionTexts {
             case Obstacle.UnknownMember(var member) ->
                     Phrase.of("plan.obstacle.unknownMember", member);
             case Obstacle.Disconnected(var reason) ->
-                    Phrase.of("plan.obstacle.disconnected", reason);
+                    Phrase.of("plan.obstacle.disconnected", LoginTexts.orVerbatim(reason));
             case Obstacle.MemberOffline(var member) -> Phrase.of("plan.obstacle.offline", member);
             case Obstacle.Upgrading(var member) -> Phrase.of("plan.obstacle.upgrading", member);
             case Obstacle.Restricted() -> Phrase.of("plan.obstacle.restricted");

@@ -7,6 +7,7 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ final class Gates {
         if (!readable) {
             var why =
                     survey.image().link() instanceof Link.Interrupted interrupted
-                            ? Phrase.verbatim(interrupted.reason())
+                            ? LoginTexts.orVerbatim(interrupted.reason())
                             : DoubtTexts.of(doubts);
             add(Gate.unknown(Gate.Kind.CLUSTER, Phrase.of("rollingrun.gate.unreadable", why)));
         }

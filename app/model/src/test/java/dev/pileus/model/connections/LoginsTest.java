@@ -3,7 +3,10 @@ package dev.pileus.model.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.members.CautionTexts;
+import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Link;
@@ -129,6 +132,17 @@ class LoginsTest {
         } finally {
             other.stop();
         }
+    }
+
+    @Test
+    void namesAnEndedLoginInJapanese() {
+        var obstacle = new Obstacle.Disconnected(LoginProblem.ENDED.because("").getMessage());
+
+        assertThat(
+                        new Messages(Language.JAPANESE, Clock.systemUTC())
+                                .text(CautionTexts.obstacle(obstacle)))
+                .contains("ログインが終了しました")
+                .doesNotContain("logged");
     }
 
     private String failure(SavedConnection connection) throws IOException {

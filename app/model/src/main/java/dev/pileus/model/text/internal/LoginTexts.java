@@ -17,6 +17,11 @@ public final class LoginTexts {
                 });
     }
 
+    /// Returns an error message, localised if it concerns a login.
+    public static Phrase orVerbatim(String words) {
+        return of(words).orElseGet(() -> Phrase.verbatim(words));
+    }
+
     private static String key(LoginProblem problem) {
         return switch (problem) {
             case ENDED -> "opening.login.ended";
