@@ -224,7 +224,8 @@ class LoginIT {
 
     private void logsInByAddress(IncusCluster cluster, RealProvider provider) {
         var address = "https://" + cluster.member("m2").hostAndPort();
-        assertResult(pileus().run("logout"), 0, "has revoked");
+        assertResult(
+                pileus().run("logout"), 0, "Logged out of prod. The identity provider has revoked");
         assertResult(logIn(provider, address), 1, cluster.fingerprint());
         assertResult(
                 logIn(provider, address, "--fingerprint=" + "0".repeat(64)),

@@ -29,7 +29,7 @@ class MissingLoginTest {
             client.authenticate(
                     new LoginSession(
                             new LoginFile(home, "prod"),
-                            new ProviderClient((_, direct) -> direct),
+                            new ProviderClient((_, direct) -> List.of(direct)),
                             InstantSource.system()));
             assertThatThrownBy(() -> client.server().metrics("", "default"))
                     .extracting("failure")

@@ -116,6 +116,8 @@ public final class Connector {
         return new Logins(
                 configuration,
                 proxy,
+                this::route,
+                directory::connections,
                 time,
                 connection -> client(connection, connection.endpoints(), connection.trust(), null));
     }

@@ -59,6 +59,13 @@ final class Directory {
         };
     }
 
+    /// Lists the saved connections, followed by the remotes.
+    Stream<SavedConnection> connections() {
+        return Stream.concat(
+                book.connections().stream(),
+                remotes.get().remotes().stream().map(Directory::asConfigured));
+    }
+
     static SavedConnection asConfigured(Remote remote) {
         return signsOn(remote) ? Logins.using(connection(remote)) : connection(remote);
     }

@@ -3,7 +3,6 @@ package dev.pileus.model.connections;
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.login.internal.DeviceFlow;
@@ -14,6 +13,7 @@ import dev.pileus.client.login.internal.LoginSession;
 import dev.pileus.client.login.internal.OidcException;
 import dev.pileus.client.login.internal.ProviderClient;
 import dev.pileus.model.connections.CommandLineLogin.LoginException;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.internal.LoginTexts;
@@ -28,8 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Logs in to clusters with single sign-on, and out again. Connections to one cluster share its
 /// login, and those that are open use a new one at once. Blocks. Thread-safe.
@@ -40,19 +40,26 @@ public final class Logins {
 
     private final Path directory;
     private final ProxySettings proxy;
+    private final Function<SavedConnection, Route> routes;
+    private final Supplier<Stream<SavedConnection>> known;
     private final InstantSource time;
     private final Function<SavedConnection, ServerClient> anonymous;
 
     /// Creates the access to the logins in the console's configuration directory.
     ///
+    /// @param known lists the saved connections and the stock remotes
     /// @param anonymous opens a client without a certificate
     Logins(
             Path configuration,
             ProxySettings proxy,
+            Function<SavedConnection, Route> routes,
+            Supplier<Stream<SavedConnection>> known,
             InstantSource time,
             Function<SavedConnection, ServerClient> anonymous) {
         this.directory = configuration.resolve("logins");
         this.proxy = proxy;
+        this.routes = routes;
+        this.known = known;
         this.time = time;
         this.anonymous = anonymous;
     }
@@ -116,7 +123,7 @@ public final class Logins {
     /// Deletes the login, revokes it at the provider if possible, and says which was done. Does not
     /// contact the cluster.
     public Phrase logout(SavedConnection connection) throws LoginException {
-        return logout(file(connection), connection.name());
+        return logout(session(connection), connection.name());
     }
 
     /// Ends every login, also those whose connection is gone, and says what was done.
@@ -124,7 +131,13 @@ public final class Logins {
         var results = new ArrayList<Phrase>();
         try {
             for (var cluster : LoginFile.clustersIn(directory)) {
-                results.add(logout(new LoginFile(directory, cluster), cluster));
+                var connection =
+                        known.get()
+                                .filter(one -> isUsedBy(one) && clusterOf(one).equals(cluster))
+                                .findFirst();
+                var route = connection.map(routes).orElse(Route.ENVIRONMENT);
+                var name = connection.map(SavedConnection::name).orElse(cluster);
+                results.add(logout(session(new LoginFile(directory, cluster), route), name));
             }
         } catch (IOException failed) {
             throw explained(failed);
@@ -132,10 +145,10 @@ public final class Logins {
         return results.isEmpty() ? List.of(Phrase.of("opening.logout.nothing")) : results;
     }
 
-    private Phrase logout(LoginFile file, String name) throws LoginException {
+    private static Phrase logout(LoginSession session, String name) throws LoginException {
         try {
             return Phrase.of(
-                    switch (session(file).logout()) {
+                    switch (session.logout()) {
                         case NOT_LOGGED_IN -> "opening.logout.none";
                         case REVOKED -> "opening.logout.revoked";
                         case REVOCATION_NOT_OFFERED -> "opening.logout.notOffered";
@@ -148,11 +161,11 @@ public final class Logins {
     }
 
     LoginSession session(SavedConnection connection) {
-        return session(file(connection));
+        return session(file(connection), routes.apply(connection));
     }
 
-    private LoginSession session(LoginFile file) {
-        return new LoginSession(file, new ProviderClient(this::route), time);
+    private LoginSession session(LoginFile file, Route route) {
+        return new LoginSession(file, new ProviderClient(new ProviderRouting(route, proxy)), time);
     }
 
     private LoginFile file(SavedConnection connection) {
@@ -181,12 +194,6 @@ public final class Logins {
         return !name.isEmpty() && address instanceof Endpoint.Https https
                 ? new Endpoint.Https(name, https.port())
                 : address;
-    }
-
-    private OkHttpClient route(HttpUrl url, OkHttpClient direct) {
-        return HostAddress.tryParse(url.host()).filter(proxy::appliesTo).isPresent()
-                ? proxy.route(direct)
-                : direct;
     }
 
     private static LoginException explained(Exception failed) {

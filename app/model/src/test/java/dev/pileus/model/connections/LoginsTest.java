@@ -12,6 +12,7 @@ import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.StandInProvider;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
@@ -100,7 +101,8 @@ class LoginsTest {
         assertThat(failure(connection))
                 .contains("provider is unavailable")
                 .doesNotContain("pileus login");
-        connector().logins().logoutAll();
+        assertThat(connector().logins().logoutAll())
+                .containsExactly(Phrase.of("opening.logout.failed", connection.name()));
         assertThat(failure(connection)).contains("pileus login");
         assertThat(server.served).isEmpty();
     }

@@ -8,12 +8,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import okhttp3.FormBody;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
+import okhttp3.Response;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -28,10 +31,10 @@ public final class ProviderClient {
 
     private final Routing routing;
 
-    /// Chooses the way to a provider.
+    /// Chooses the ways to a provider.
     public interface Routing {
-        /// Returns the direct client, or one derived from it that uses a proxy.
-        OkHttpClient to(HttpUrl url, OkHttpClient direct);
+        /// Returns the clients to try in order: the direct one, or those derived from it.
+        List<OkHttpClient> to(HttpUrl url, OkHttpClient direct);
     }
 
     /// A provider's response.
@@ -136,7 +139,7 @@ public final class ProviderClient {
     private Reply send(Request.Builder builder, List<String> secrets) throws OidcException {
         var request =
                 builder.header("Accept", "application/json").header("Connection", "close").build();
-        try (var response = routing.to(request.url(), direct()).newCall(request).execute()) {
+        try (var response = execute(request)) {
             var body = json(response.peekBody(BODY_LIMIT).bytes());
             var problem =
                     "%s: HTTP %d %s %s"
@@ -155,15 +158,36 @@ public final class ProviderClient {
         }
     }
 
-    private static OkHttpClient direct() {
+    /// Takes the next way only if no connection was made, so that nothing is sent twice.
+    private Response execute(Request request) throws IOException {
+        var connected = new AtomicBoolean();
+        var watched =
+                direct().addNetworkInterceptor(chain -> {
+                    connected.set(true);
+                    return chain.proceed(chain.request());
+                });
+        var failures = new StringJoiner("; ");
+        for (var client : routing.to(request.url(), watched.build())) {
+            try {
+                return client.newCall(request).execute();
+            } catch (IOException failed) {
+                if (connected.get()) {
+                    throw failed;
+                }
+                failures.add(failed.getMessage());
+            }
+        }
+        throw new IOException(failures.toString());
+    }
+
+    private static OkHttpClient.Builder direct() {
         var trust = ServerTrust.authorities();
         return new OkHttpClient.Builder()
                 .sslSocketFactory(trust.socketFactory(new KeyManager[0]), trust.trustManager())
                 .followRedirects(false)
                 .retryOnConnectionFailure(false)
                 .readTimeout(TIMEOUT)
-                .callTimeout(TIMEOUT)
-                .build();
+                .callTimeout(TIMEOUT);
     }
 
     private static JsonNode json(byte[] body) {

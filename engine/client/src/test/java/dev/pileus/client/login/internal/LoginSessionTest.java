@@ -207,7 +207,7 @@ class LoginSessionTest {
     private LoginSession session() {
         return new LoginSession(
                 new LoginFile(home.resolve("logins"), "prod"),
-                new ProviderClient((_, direct) -> direct),
+                new ProviderClient((_, direct) -> List.of(direct)),
                 () -> now);
     }
 }
