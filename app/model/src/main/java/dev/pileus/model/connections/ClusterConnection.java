@@ -34,6 +34,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final ServerTrust.Renewable trust;
     private final Server server;
     private final Route route;
+    private final Logins logins;
     private final CephServices cephServices;
     private final WorkEvents workEvents = new WorkEvents();
     private volatile ConnectionMark mark;
@@ -52,8 +53,9 @@ public final class ClusterConnection implements AutoCloseable {
             ServerTrust.Renewable trust,
             Server server,
             @Nullable ClientIdentity identity,
-            Route route) {
-        this.route = route;
+            Connector connector) {
+        this.route = connector.route(connection);
+        this.logins = connector.via(route).logins();
         this.connection = connection;
         this.current = connection;
         this.client = client;
@@ -88,6 +90,11 @@ public final class ClusterConnection implements AutoCloseable {
     /// Returns the settings with which the connection was opened.
     public SavedConnection connection() {
         return connection;
+    }
+
+    /// Returns the settings with the certificate that the cluster has now. Not API.
+    public SavedConnection current() {
+        return current;
     }
 
     /// Returns the server information that was read when the connection was opened.
@@ -137,7 +144,11 @@ public final class ClusterConnection implements AutoCloseable {
             return true;
         }
         trust.dropAuthority();
+        var before = current;
         current = connection.pinned(Fingerprint.of(chain.getFirst()));
+        if (Logins.isUsedBy(connection)) {
+            logins.move(before, current, client);
+        }
         return false;
     }
 

@@ -169,8 +169,7 @@ public final class Connector {
             var client = authenticated(connection, trust, identity);
             var unknown = ClusterImage.nothing().server();
             return new Opening.Opened(
-                    new ClusterConnection(
-                            connection, client, trust, unknown, identity, route(connection)));
+                    new ClusterConnection(connection, client, trust, unknown, identity, this));
         } catch (IOException unusable) {
             return new Opening.IdentityUnusable(connection, unusable);
         }
@@ -301,8 +300,7 @@ public final class Connector {
             var server = client.server().get();
             if (server.isTrusted()) {
                 return new Opening.Opened(
-                        new ClusterConnection(
-                                connection, client, trust, server, identity, route(connection)));
+                        new ClusterConnection(connection, client, trust, server, identity, this));
             }
             return identity == null || Logins.isUsedBy(connection)
                     ? new Opening.Failed(connection, new Trouble.NotTrusted(server.auth()))

@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Logs in to clusters with single sign-on, and out again. Connections to one cluster share its
 /// login, and those that are open use a new one at once. Blocks. Thread-safe.
@@ -37,6 +39,8 @@ public final class Logins {
     /// Stands for single sign-on among the released choices. These files are never opened.
     static final IdentityChoice CHOICE =
             new IdentityChoice.Files(new IdentityFiles(Path.of("oidc"), Path.of("oidc")));
+
+    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
 
     private final Path directory;
     private final ProxySettings proxy;
@@ -157,6 +161,17 @@ public final class Logins {
                     name);
         } catch (IOException failed) {
             throw explained(failed);
+        }
+    }
+
+    /// Moves an open client's login to the certificate that this console has given the cluster.
+    void move(SavedConnection before, SavedConnection after, ServerClient client) {
+        var session = session(after);
+        try {
+            file(before).moveTo(file(after), () -> client.authenticate(session));
+        } catch (IOException failed) {
+            LOG.warn("The new certificate needs a new login: {}", failed.getMessage());
+            client.authenticate(session);
         }
     }
 

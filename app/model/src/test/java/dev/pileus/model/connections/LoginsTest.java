@@ -147,6 +147,24 @@ class LoginsTest {
                 .doesNotContain("logged");
     }
 
+    @Test
+    void keepsTheLoginWhenTheConsoleReplacesTheCertificate() throws Exception {
+        var connection = logIn();
+        var book = ConnectionBook.in(home);
+        book.save(connection);
+        try (var cluster = open(connection)) {
+            book.expect(
+                    connection.pin().orElseThrow(), certificates.create("new").chain(), cluster);
+
+            assertThat(book.connections()).containsExactly(cluster.current());
+            assertThat(cluster.api().loginFailure()).isEmpty();
+            assertThat(failure(connection)).contains("pileus login");
+            assertThat(connector().logins().logout(cluster.current()))
+                    .isEqualTo(Phrase.of("opening.logout.revoked", connection.name()));
+            assertThat(cluster.api().loginFailure()).isPresent();
+        }
+    }
+
     private String failure(SavedConnection connection) throws IOException {
         return new OpeningTexts(new Messages(Language.ENGLISH, Clock.systemUTC()))
                 .of(connector().open(connection));

@@ -67,7 +67,7 @@ public final class LoginActions {
     }
 
     private SavedConnection connection() {
-        return context.connection().connection();
+        return context.connection().current();
     }
 
     private Optional<Instant> end() {

@@ -150,6 +150,24 @@ public final class LoginFile {
         }
     }
 
+    /// Hands the login over to another file, so that its refresh token exists only once.
+    ///
+    /// @param copied runs while both files hold the login
+    public void moveTo(LoginFile other, Runnable copied) throws IOException {
+        if (other.file.equals(file)) {
+            return;
+        }
+        locked(() -> {
+            var login = read();
+            if (login.isPresent()) {
+                other.locked(() -> other.write(login.get()));
+            }
+            copied.run();
+            delete();
+            return login;
+        });
+    }
+
     /// Removes the login. Needs the lock.
     void delete() throws IOException {
         Files.deleteIfExists(file);
