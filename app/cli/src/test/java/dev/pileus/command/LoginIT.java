@@ -25,6 +25,7 @@ import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LoopbackSsh;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealProvider;
@@ -55,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LoginIT {
     private static final Duration LIFETIME = Duration.ofSeconds(10);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String SSH_CONFIG = "pileus.ssh.config";
     private static final String CODE = "[A-Z]{4}-[A-Z]{4}";
 
     /// The start of every JWT.
@@ -104,6 +106,7 @@ class LoginIT {
                 pausesAfterARevocation(open, provider);
             }
             logsInByAddress(cluster, provider);
+            logsInThroughABastion(provider);
         }
     }
 
@@ -235,6 +238,23 @@ class LoginIT {
                 logIn(provider, address, "--fingerprint=" + cluster.fingerprint()), 0, "is saved");
         assertResult(
                 pileus().run("maintain", "versions", "--connect", address), 0, "All members serve");
+    }
+
+    private void logsInThroughABastion(RealProvider provider) throws IOException {
+        var directory = Files.createDirectory(home.resolve("ssh"));
+        System.setProperty(SSH_CONFIG, directory.resolve("ssh_config").toString());
+        try {
+            try (var _ = new LoopbackSsh(directory)) {
+                assertResult(logIn(provider, "prod", "--via=ssh://root@127.0.0.1"), 0, "is saved");
+                assertResult(run("maintain", "versions"), 0, "All members serve");
+            }
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertResult(run("check"), 3, "ssh tunnel"));
+            assertResult(logIn(provider, "prod"), 1, "ssh tunnel");
+            assertResult(run("logout"), 0, "has revoked");
+        } finally {
+            System.clearProperty(SSH_CONFIG);
+        }
     }
 
     private static void awaitExpiry() {
