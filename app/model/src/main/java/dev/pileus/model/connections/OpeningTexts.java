@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.model.store.Trouble;
@@ -44,7 +45,11 @@ public final class OpeningTexts {
                             + " "
                             + messages.text(
                                     "opening.login.offered",
-                                    refusal.connection().endpoints().getFirst().toString());
+                                    ShellWords.forTerminal(
+                                            refusal.connection()
+                                                    .endpoints()
+                                                    .getFirst()
+                                                    .toString()));
             case Opening.NotTrusted _ -> messages.text("opening.notTrusted", server);
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     messages.text(
@@ -54,7 +59,9 @@ public final class OpeningTexts {
             case Opening.Failed(var connection, var trouble) when Logins.hasEnded(trouble) ->
                     of(server, trouble)
                             + " "
-                            + messages.text("opening.singleSignOn", connection.name());
+                            + messages.text(
+                                    "opening.singleSignOn",
+                                    ShellWords.forTerminal(connection.name()));
             case Opening.Failed(_, var trouble) -> of(server, trouble);
             case Opening.TokenUnreadable(_, var problem) ->
                     messages.text("opening.tokenUnreadable", problem);
@@ -150,7 +157,7 @@ public final class OpeningTexts {
             }
             case Resolution.Unusable(var fault) -> messages.text(fault);
             case Resolution.SingleSignOn(var remote) ->
-                    messages.text("opening.singleSignOn", remote.name());
+                    messages.text("opening.singleSignOn", ShellWords.forTerminal(remote.name()));
         };
     }
 

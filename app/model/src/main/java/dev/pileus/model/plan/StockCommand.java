@@ -59,8 +59,9 @@ public final class StockCommand {
         return words.stream().filter(word -> word.isArgument() == ofArguments).map(Word::text);
     }
 
-    /// Quotes a word for a POSIX shell, if it needs that.
+    /// Quotes a word for a POSIX shell, if it needs that. On Windows, uses quotes that `cmd.exe`
+    /// reads too, where possible.
     public static String quoted(String word) {
-        return ShellWords.quotedIfNeeded(word);
+        return ShellWords.forTerminal(word);
     }
 }

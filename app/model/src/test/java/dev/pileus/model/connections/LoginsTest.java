@@ -103,7 +103,8 @@ class LoginsTest {
                 .doesNotContain("pileus login");
         assertThat(connector().logins().logoutAll())
                 .containsExactly(Phrase.of("opening.logout.failed", connection.name()));
-        assertThat(failure(connection)).contains("pileus login");
+        assertThat(failure(connection.renamed("R&D east")))
+                .containsPattern("pileus login --connect ['\"]R&D east");
         assertThat(server.served).isEmpty();
     }
 

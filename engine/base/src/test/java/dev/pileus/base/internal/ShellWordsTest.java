@@ -11,11 +11,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX shell")
 class ShellWordsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"", "plain", "a b", "it's", "$HOME `id` \"x\"", "*", "~", "a\nb", "\\"})
+    @ValueSource(
+            strings = {
+                "",
+                "plain",
+                "a b",
+                "it's",
+                "$HOME `id` \"x\"",
+                "*",
+                "~",
+                "a\nb",
+                "\\",
+                "a\\\\b",
+                "C:\\O'Brien\\a b"
+            })
     void aShellReadsTheSameWord(String word) throws IOException {
-        var shell =
-                new ProcessBuilder("sh", "-c", "printf '[%s]' " + ShellWords.quotedIfNeeded(word))
-                        .start();
-        assertThat(shell.getInputStream()).hasContent("[" + word + "]");
+        var words = ShellWords.quotedIfNeeded(word) + " " + ShellWords.forWindowsTerminal(word);
+        var shell = new ProcessBuilder("sh", "-c", "printf '[%s]' " + words).start();
+        assertThat(shell.getInputStream()).hasContent(("[" + word + "]").repeat(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "C:\\O'Brien\\a b.crt",
+                "\\\\nas\\web.tar",
+                "note=R&D",
+                "https://[::1]:8443"
+            })
+    void usesDoubleQuotesOnWindows(String word) {
+        assertThat(ShellWords.forWindowsTerminal(word)).isEqualTo('"' + word + '"');
     }
 }

@@ -12,7 +12,6 @@ import dev.pileus.model.connections.Logins;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
@@ -90,7 +89,8 @@ final class TrustPage {
                                         (refusal.isIncus()
                                                         ? "incus config trust add-certificate "
                                                         : "lxc config trust add ")
-                                                + quoted(page.certificate()))));
+                                                + ShellWords.forTerminal(
+                                                        page.certificate().toString()))));
         return new Form(messages, lifetime)
                 .id("connect-trust")
                 .heading(
@@ -120,10 +120,5 @@ final class TrustPage {
         var box = new VBox(8, fingerprint, line);
         box.getStyleClass().add("command-box");
         return box;
-    }
-
-    private static String quoted(Path path) {
-        var text = path.toString();
-        return text.matches("[\\w./:\\\\@+-]+") ? text : ShellWords.quoted(text);
     }
 }
