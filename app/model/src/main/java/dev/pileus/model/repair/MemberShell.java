@@ -65,7 +65,7 @@ public record MemberShell(String host) implements CommandShell {
         if (isRemote()) {
             words.addAll(SshTunnel.program());
             OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
-            words.addAll(SshArguments.split(host));
+            words.addAll(SshArguments.forProcess(host));
             words.add(ShellWords.sshArgument(asRoot(command)));
         } else {
             words.addAll(List.of("sh", "-c", asRoot(command)));

@@ -78,13 +78,12 @@ public record HostRoute(Route route) {
                     .run(command, input);
         }
 
-        /// Quotes for the user's shell. On Windows, ssh starts the command without one, and Java
-        /// does not escape the quotes within an argument.
+        /// Quotes for the user's shell. On Windows, ssh starts the command without one.
         private static String quoted(String word) {
             if (File.separatorChar == '/') {
                 return ShellWords.quotedIfNeeded(word);
             }
-            return word.contains(" ") ? "\\\"" + word + "\\\"" : word;
+            return word.contains(" ") ? '"' + word + '"' : word;
         }
     }
 

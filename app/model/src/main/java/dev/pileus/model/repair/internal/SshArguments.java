@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.internal;
 
+import java.io.File;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,18 @@ public final class SshArguments {
 
     public static List<String> split(String typed) {
         return WORD.matcher(typed).results().map(word -> unquoted(word.group())).toList();
+    }
+
+    /// Returns the words as `ProcessBuilder` needs them for `ssh` to receive them unchanged.
+    public static List<String> forProcess(String typed) {
+        return File.separatorChar == '/' ? split(typed) : forWindowsProcess(typed);
+    }
+
+    /// Escapes double quotes for the C runtime of Windows, which Java does not.
+    static List<String> forWindowsProcess(String typed) {
+        return split(typed).stream()
+                .map(word -> word.replaceAll("(\\\\*)\"", "$1$1\\\\\""))
+                .toList();
     }
 
     /// Returns a text that [#split] reads as this one word.

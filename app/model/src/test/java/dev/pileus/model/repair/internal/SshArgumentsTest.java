@@ -6,6 +6,15 @@ import org.junit.jupiter.api.Test;
 
 class SshArgumentsTest {
     @Test
+    void escapesInnerQuotesForWindows() {
+        assertThat(
+                        SshArguments.forWindowsProcess(
+                                "-i \"C:\\a b\" -o 'ProxyCommand=\"C:\\a b\\nc\" \\\"' m1"))
+                .containsExactly(
+                        "-i", "C:\\a b", "-o", "ProxyCommand=\\\"C:\\a b\\nc\\\" \\\\\\\"", "m1");
+    }
+
+    @Test
     void keepsSpacesInQuotesAndEveryBackslash() {
         assertThat(
                         SshArguments.split(
