@@ -4,6 +4,7 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.MuteBook;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.SubstitutingWriter;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;

@@ -8,6 +8,7 @@ import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.internal.Browser;
 import dev.pileus.model.text.Language;
+import dev.pileus.model.text.internal.SubstitutingWriter;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.FileDescriptor;

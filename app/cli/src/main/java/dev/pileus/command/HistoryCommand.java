@@ -10,6 +10,7 @@ import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.TypedTime;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.internal.SubstitutingWriter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import dev.pileus.api.Json;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.StandardError;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.map.MapView;
@@ -144,7 +145,7 @@ final class CaptureRun {
     }
 
     private void fail(String reason) {
-        System.err.println("pileus: " + reason);
+        StandardError.print(reason);
         end(ConsoleMain.EXIT_FAILURE);
     }
 

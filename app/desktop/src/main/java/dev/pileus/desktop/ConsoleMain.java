@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.StandardError;
 import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
@@ -68,7 +69,7 @@ public final class ConsoleMain {
     }
 
     private static void exit(int status, String reason) {
-        System.err.println("pileus: " + reason);
+        StandardError.print(reason);
         System.exit(status);
     }
 
@@ -90,7 +91,7 @@ public final class ConsoleMain {
                     "the connections in " + directory + " cannot be read: " + unreadable);
         }
         for (var notice : services.book().notices()) {
-            System.err.println("pileus: " + new Messages(options.spoken(), clock).text(notice));
+            StandardError.print(new Messages(options.spoken(), clock).text(notice));
         }
         var settings = Settings.in(directory);
         // Builds the window on the FX thread while this thread connects: both take about equally
@@ -110,9 +111,8 @@ public final class ConsoleMain {
 
     private static void prepareToolkit() {
         if (Workstation.current() == Workstation.MAC) {
-            // Avoids "Quit java" in the application menu. JavaFX has no public API for the name,
-            // and
-            // ignores -Xdock:name.
+            // Avoids "Quit java" in the application menu. JavaFX ignores -Xdock:name, and has no
+            // public API for the name.
             com.sun.glass.ui.Application.GetApplication().setName("Pileus");
         }
         Look.loadFonts();

@@ -1,4 +1,4 @@
-package dev.pileus.command;
+package dev.pileus.model.text.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ class SubstitutingWriterTest {
     @CsvSource({"IBM437, [a-z]+", "windows-31j, [a-z]+_ja"})
     void printsEveryMessageInTheCodePageOfItsLanguage(Charset page, String names)
             throws IOException {
-        try (var files = Files.list(Path.of("../model/src/main/resources/i18n"))) {
+        try (var files = Files.list(Path.of("src/main/resources/i18n"))) {
             var bundles =
                     files.filter(file ->
                                     String.valueOf(file.getFileName())

@@ -1,4 +1,4 @@
-package dev.pileus.command;
+package dev.pileus.model.text.internal;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.function.IntFunction;
 
 /// Replaces the characters that an encoding lacks, which would otherwise be printed as `?`.
-final class SubstitutingWriter extends Writer {
+public final class SubstitutingWriter extends Writer {
     private final Writer out;
     private final CharsetEncoder encoder;
     private final IntFunction<String> substitute;
@@ -24,7 +24,7 @@ final class SubstitutingWriter extends Writer {
     }
 
     /// Returns a writer of text in a terminal's code page, with similar ASCII for missing symbols.
-    static PrintWriter text(OutputStream stream, Charset charset) {
+    public static PrintWriter text(OutputStream stream, Charset charset) {
         var out = new OutputStreamWriter(stream, charset);
         return new PrintWriter(
                 charset.contains(StandardCharsets.UTF_8)
@@ -35,7 +35,7 @@ final class SubstitutingWriter extends Writer {
 
     /// Returns an unbuffered writer that escapes JSON to ASCII, since Windows PowerShell decodes
     /// redirected output by the code page.
-    static PrintWriter json(Writer out) {
+    public static PrintWriter json(Writer out) {
         return new PrintWriter(
                 new SubstitutingWriter(out, StandardCharsets.US_ASCII, SubstitutingWriter::escape));
     }
