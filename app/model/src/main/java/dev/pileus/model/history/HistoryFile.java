@@ -5,6 +5,7 @@ import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryStore.Read;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,7 +231,13 @@ final class HistoryFile {
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         // Passes the path as a URI, so that a question mark in it does not start the parameters.
-        return config.createConnection("jdbc:sqlite:" + path.toUri());
+        return config.createConnection(url(path.toUri()));
+    }
+
+    /// Moves the host of a Windows share, such as a redirected `%AppData%`, into the path: SQLite
+    /// refuses a URI with an authority.
+    static String url(URI file) {
+        return "jdbc:sqlite:" + file.toString().replaceFirst("^file://(?!/)", "file:////");
     }
 
     private void loadLibrary() throws HistoryFault {
