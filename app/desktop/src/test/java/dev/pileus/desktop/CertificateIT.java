@@ -114,10 +114,11 @@ class CertificateIT {
             window.run("cluster.certificate");
             window.click("#certificate-way-files");
             window.type("#certificate-file", files.certificate().toString());
-            window.type("#certificate-key", files.key().toString());
+            window.type("#certificate-key", "\"" + files.key() + "\"");
             window.photographInAllLooks("certificate-own");
             window.click("#wizard-next");
             window.awaitSaid("cluster update-certificate");
+            window.awaitSaid(files.certificate() + " " + files.key());
             window.awaitClickable("#wizard-next");
             window.click("#wizard-next");
             window.awaitSaid("All members present the new certificate.");

@@ -107,12 +107,7 @@ final class CertificatePages {
                                 cluster)
                         .changing("certificate-verdict", () -> verdict(page), cluster);
         if (workflow.way.get() == Way.FILES) {
-            form.section(Phrase.of("certificate.command"))
-                    .command(
-                            workflow.commands()
-                                    .updateCertificate(
-                                            workflow.certificateFile.get().strip(),
-                                            workflow.keyFile.get().strip()));
+            form.section(Phrase.of("certificate.command")).command(workflow.command());
         }
         return form.node();
     }

@@ -108,8 +108,13 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         observe(cluster);
     }
 
-    StockCommands commands() {
-        return commands;
+    /// Returns the stock client's command that installs the chosen files.
+    String command() {
+        return commands.updateCertificate(
+                Stream.of(certificateFile, keyFile)
+                        .flatMap(typed -> TypedPath.parseAllowingRelative(typed.get()).stream())
+                        .map(Path::toString)
+                        .toArray(String[]::new));
     }
 
     ObservableValue<ClusterImage> cluster() {
