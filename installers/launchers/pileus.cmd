@@ -13,6 +13,8 @@ set "PILEUS_JAVA=%PILEUS_HOME%runtime\bin\java"
 if exist "%PILEUS_JAVA%.exe" goto run
 set "PILEUS_JAVA=java"
 if defined JAVA_HOME set "PILEUS_JAVA=%JAVA_HOME%\bin\java"
+rem Drops the quotes that set JAVA_HOME="C:\Program Files\Java" leaves in the value.
+set "PILEUS_JAVA=%PILEUS_JAVA:"=%"
 rem An older Java cannot load the class.
 "%PILEUS_JAVA%.exe" --dry-run -cp "%PILEUS_HOME%lib\*" dev.pileus.command.CommandMain >nul 2>&1
 if not "%ERRORLEVEL%"=="0" goto refuse
