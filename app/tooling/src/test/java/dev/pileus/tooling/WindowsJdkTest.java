@@ -6,6 +6,7 @@ import dev.pileus.testkit.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,12 @@ class WindowsJdkTest {
             """;
 
     @TempDir private Path jdk;
+
+    @Test
+    void needsNoSecondJdkInGitBash() {
+        var result = Command.of("bash", "-c", "uname() { echo MINGW64_NT-10.0; }\n" + SCRIPT).run();
+        assertThat(result.errors()).contains("accepted");
+    }
 
     @ParameterizedTest
     @CsvSource({
