@@ -3,12 +3,14 @@ package dev.pileus.model.store;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -58,12 +60,23 @@ public final class FreshImage {
         // Without a login the probes prove nothing, although the member list may have been read.
         return uninterrupted(
                 api.loginFailure()
-                        .map(failed -> {
+                        .map(Trouble::of)
+                        .or(() -> loginTrouble(image))
+                        .map(trouble -> {
                             var draft = new ClusterImageDraft(image);
-                            interrupt(draft, Trouble.of(failed), time);
+                            interrupt(draft, trouble, time);
                             return draft.image();
                         })
                         .orElse(image));
+    }
+
+    /// Finds a read that has failed although a login is stored, as when the server rejects it.
+    private static Optional<Trouble> loginTrouble(ClusterImage image) {
+        return image.unread().stream()
+                .map(UnreadPart::reason)
+                .filter(reason -> LoginProblem.in(reason).isPresent())
+                .findFirst()
+                .map(Trouble.NotTrusted::new);
     }
 
     private static void interrupt(ClusterImageDraft draft, Trouble trouble, InstantSource time) {

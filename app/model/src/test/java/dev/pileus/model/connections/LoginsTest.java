@@ -90,6 +90,18 @@ class LoginsTest {
     }
 
     @Test
+    void aTokenThatIsRejectedDuringAReadIsNotSafe() throws Exception {
+        try (var cluster = open(logIn())) {
+            server.afterMemberList = () -> server.rejectsAll = true;
+
+            var image = FreshImage.read(cluster.api(), Set.of(), Duration.ofSeconds(30), () -> now);
+
+            assertThat(Doubt.aboutQuorum(image)).containsExactly(new Doubt.Outdated());
+            assertThat(Logins.isRejected(((Link.Interrupted) image.link()).trouble())).isTrue();
+        }
+    }
+
+    @Test
     void tellsAnUnreachableProviderFromAnotherClusterAndALogout() throws Exception {
         var connection = logIn();
         ConnectionBook.in(home).save(connection);
