@@ -54,6 +54,7 @@ final class CreationFailure {
         var where =
                 DetailPage.list(
                         context.tasks(),
+                        messages,
                         shown,
                         image.map(now -> List.of(request.in(now), reason(request))),
                         () -> where(request, context.image()),

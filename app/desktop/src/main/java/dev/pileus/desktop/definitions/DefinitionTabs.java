@@ -222,7 +222,13 @@ public final class DefinitionTabs {
             String none,
             Lifetime shown) {
         return DetailPage.list(
-                context.tasks(), shown, context.cluster().image().map(cause), read, row, none);
+                context.tasks(),
+                context.shell().messages().get(),
+                shown,
+                context.cluster().image().map(cause),
+                read,
+                row,
+                none);
     }
 
     private Node aliases(Entity.Image image, Messages messages, Lifetime shown) {

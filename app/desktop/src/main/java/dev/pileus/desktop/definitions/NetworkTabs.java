@@ -68,6 +68,7 @@ final class NetworkTabs {
                                 DetailPage.of(
                                         DetailPage.list(
                                                 context.tasks(),
+                                                messages,
                                                 shown,
                                                 ticks(shown),
                                                 () -> read.apply((Entity.Network) network),

@@ -131,6 +131,7 @@ final class VolumeTab {
         var list =
                 DetailPage.list(
                         context.tasks(),
+                        messages,
                         shown,
                         Bindings.createObjectBinding(
                                 volumes::work,

@@ -7,6 +7,7 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,6 +48,7 @@ public final class DetailPage {
     /// @param none the placeholder text for an empty list
     public static <T> Node list(
             Tasks tasks,
+            Messages messages,
             Lifetime shown,
             ObservableValue<?> cause,
             Supplier<List<T>> read,
@@ -61,7 +63,12 @@ public final class DetailPage {
                         shown,
                         _ -> read.get(),
                         rows::show,
-                        failure -> list.getChildren().setAll(remark(ErrorTexts.plain(failure))));
+                        failure ->
+                                list.getChildren()
+                                        .setAll(
+                                                remark(
+                                                        messages.text(
+                                                                ErrorTexts.details(failure)))));
         shown.follow(cause, _ -> reading.take(cause));
         return list;
     }

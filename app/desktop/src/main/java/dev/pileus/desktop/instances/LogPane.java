@@ -92,6 +92,6 @@ final class LogPane {
                                     : said.substring(Math.max(0, said.length() - LONGEST)));
                     text.end();
                 },
-                failure -> text.setText(ErrorTexts.plain(failure)));
+                failure -> text.setText(messages.text(ErrorTexts.details(failure))));
     }
 }

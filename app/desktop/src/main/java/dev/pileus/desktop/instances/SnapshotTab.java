@@ -58,6 +58,7 @@ public final class SnapshotTab {
                 new ScheduleSummary(context, instance).open(messages, shown),
                 DetailPage.list(
                         context.tasks(),
+                        messages,
                         shown,
                         changes(key, shown),
                         () -> snapshots(key),

@@ -106,7 +106,8 @@ final class TerminalTab {
     }
 
     private void fail(Throwable failure) {
-        var words = Widgets.wrapped(ErrorTexts.plain(failure));
+        var words =
+                Widgets.wrapped(context.shell().messages().get().text(ErrorTexts.details(failure)));
         var retry =
                 Widgets.button(
                         "terminal-retry",

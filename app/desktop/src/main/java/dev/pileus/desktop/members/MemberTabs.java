@@ -97,6 +97,7 @@ public final class MemberTabs {
                 new Separator(),
                 DetailPage.list(
                         context.tasks(),
+                        messages,
                         shown,
                         new SimpleStringProperty(member),
                         () -> List.of(context.server().members().state(member)),

@@ -339,7 +339,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         public static WizardError unexpected(Throwable failure) {
             return new WizardError(
                     Phrase.of("wizard.unexpected"),
-                    wordsOf(failure),
+                    ErrorTexts.details(failure),
                     Phrase.of("wizard.unexpected.advice"));
         }
 

@@ -5,6 +5,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.internal.LoginTexts;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Describes exceptions to the user: the reason first, then the request that failed.
 public final class ErrorTexts {
@@ -26,6 +27,15 @@ public final class ErrorTexts {
         return failure instanceof ClientException failed
                 ? failed.reason() + "\n" + request(failed)
                 : message(failure);
+    }
+
+    /// Describes an exception like [#plain], but localises a problem with the login.
+    public static Phrase details(Throwable failure) {
+        var login =
+                failure instanceof ClientException failed
+                        ? LoginTexts.of(failed.reason())
+                        : Optional.<Phrase>empty();
+        return login.orElseGet(() -> Phrase.verbatim(plain(failure)));
     }
 
     private static String message(Throwable failure) {

@@ -11,6 +11,7 @@ import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -163,7 +164,7 @@ final class OutcomeTexts {
         return switch (failure) {
             case Failure.Refused(var _, var text) -> Phrase.verbatim(text);
             case Failure.OperationFailed(var text) -> Phrase.verbatim(text);
-            case Failure.NotTrusted(var text) -> Phrase.verbatim(text);
+            case Failure.NotTrusted(var text) -> LoginTexts.orVerbatim(text);
             case Failure.Unreachable(var _, var detail) -> Phrase.verbatim(detail);
             case Failure.ConnectionLost(var detail) -> Phrase.verbatim(detail);
             case Failure.NotAServer(var detail) -> Phrase.verbatim(detail);

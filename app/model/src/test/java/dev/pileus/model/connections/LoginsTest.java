@@ -3,8 +3,8 @@ package dev.pileus.model.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Doubt;
@@ -150,14 +150,22 @@ class LoginsTest {
     }
 
     @Test
-    void namesAnEndedLoginInJapanese() {
-        var obstacle = new Obstacle.Disconnected(LoginProblem.ENDED.because("").getMessage());
+    void namesAnEndedLoginInJapanese() throws Exception {
+        var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
+        try (var cluster = open(logIn())) {
+            connector().logins().logoutAll();
+            var failure = cluster.api().loginFailure().orElseThrow();
 
-        assertThat(
-                        new Messages(Language.JAPANESE, Clock.systemUTC())
-                                .text(CautionTexts.obstacle(obstacle)))
-                .contains("ログインが終了しました")
-                .doesNotContain("logged");
+            assertThat(
+                            List.of(
+                                    CautionTexts.obstacle(
+                                            new Obstacle.Disconnected(failure.reason())),
+                                    ErrorTexts.details(failure)))
+                    .allSatisfy(text ->
+                            assertThat(japanese.text(text))
+                                    .contains("ログインが終了しました")
+                                    .doesNotContain("logged"));
+        }
     }
 
     @Test
