@@ -34,6 +34,8 @@
     <java.release>25</java.release>
     <!-- JVMs of tests live for a minute: the quick compiler does -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
+    <!-- with the quick compiler, AES-GCM carries about 5 MB/s; stand-in servers therefore prefer ChaCha20 -->
+    <test.ciphers>TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</test.ciphers>
     <!-- side by side: most of their time goes into waiting for elections and time limits; each JVM has clusters of its own -->
     <test.forks>2</test.forks>
     <!-- the JUnit tags of the integration tests that ./pileus test runs without options; see DefaultRun -->
@@ -638,6 +640,7 @@
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <skipTests>${skip.unit}</skipTests>
           <systemPropertyVariables>
+            <jdk.tls.server.cipherSuites>${test.ciphers}</jdk.tls.server.cipherSuites>
             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
             <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
           </systemPropertyVariables>
