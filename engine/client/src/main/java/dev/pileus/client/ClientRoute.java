@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClientRoute {
     public static final ClientRoute DIRECT = following(ProxySettings.NONE);
 
+    private static final Duration DIAGNOSIS = Duration.ofSeconds(4);
+
     private final ProxySettings proxy;
     private final boolean exclusive;
     private final @Nullable SshTunnel tunnel;
@@ -108,6 +110,28 @@ public final class ClientRoute {
         }
     }
 
+    /// Returns the failure of a read, unless the server seemed silent and the ssh tunnel makes no
+    /// new connection to it: then returns why. An open connection cannot tell a hanging tunnel from
+    /// a hanging daemon. Blocks, and sends no data. Not API.
+    public ClientException diagnose(ClientException failed) {
+        boolean silent =
+                failed.failure() instanceof Failure.NoAnswer
+                        || failed.failure() instanceof Failure.ConnectionLost;
+        if (tunnel == null || !silent || !carries(failed.endpoint())) {
+            return failed;
+        }
+        try (var socket = socket(tunnel, failed.endpoint())) {
+            socket.connect(new InetSocketAddress(0), HttpClients.milliseconds(DIAGNOSIS));
+            return failed;
+        } catch (IOException fault) {
+            return new ClientException(
+                    Faults.overSsh(fault, tunnel.host()),
+                    failed.endpoint(),
+                    failed.request(),
+                    fault);
+        }
+    }
+
     /// Returns whether a SOCKS proxy reaches an address, and has no list of permitted hosts. sshd
     /// compares `PermitOpen` as text, so a list shows in the refusal of another spelling of an
     /// address. Sends no data.
@@ -144,11 +168,7 @@ public final class ClientRoute {
                 new UnconnectedSockets() {
                     @Override
                     public Socket createSocket() throws IOException {
-                        return switch (endpoint) {
-                            case Endpoint.Https https -> ssh.toPort(https.address().toString());
-                            case Endpoint.Unix unix ->
-                                    ssh.toDaemon(unix.remote().orElseThrow().path());
-                        };
+                        return socket(ssh, endpoint);
                     }
                 };
         return direct.newBuilder()
@@ -156,6 +176,13 @@ public final class ClientRoute {
                 .dns(_ -> List.of(InetAddress.getLoopbackAddress()))
                 .proxy(Proxy.NO_PROXY)
                 .build();
+    }
+
+    private static Socket socket(SshTunnel ssh, Endpoint endpoint) throws IOException {
+        return switch (endpoint) {
+            case Endpoint.Https https -> ssh.toPort(https.address().toString());
+            case Endpoint.Unix unix -> ssh.toDaemon(unix.remote().orElseThrow().path());
+        };
     }
 
     private Optional<ProxyServer> socks() {

@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.base.internal.Deadline;
+import dev.pileus.client.internal.route.SshProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -88,7 +89,10 @@ final class Transport {
             case Failure.NotAServer n -> 2;
             case Failure.NoAnswer n -> 3;
             case Failure.ConnectionLost c -> 4;
-            case Failure.Unreachable u -> 5;
+            case Failure.Unreachable(_, var detail) ->
+                    SshProblem.in(detail).filter(ssh -> !ssh.kind().isOfTarget()).isPresent()
+                            ? 6
+                            : 5;
             default -> 0;
         };
     }

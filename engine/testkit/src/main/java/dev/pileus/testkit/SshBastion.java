@@ -119,6 +119,15 @@ public final class SshBastion implements AutoCloseable {
         Awaitility.await("sshd").until(this::listens);
     }
 
+    /// Drops all packets of sshd, so that its sessions hang without being closed.
+    public void unplug() {
+        namespace.unplug();
+    }
+
+    public void reconnect() {
+        namespace.reconnect();
+    }
+
     public void changeHostKey() throws IOException {
         newKey("host");
         restart();

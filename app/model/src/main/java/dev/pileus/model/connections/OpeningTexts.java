@@ -1,8 +1,8 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -106,16 +106,8 @@ public final class OpeningTexts {
     }
 
     private Optional<String> overSsh(String server, Trouble trouble) {
-        return Optional.of(trouble)
-                .filter(Trouble.Unreachable.class::isInstance)
-                .flatMap(unreachable -> SshProblem.in(unreachable.words()))
-                .map(problem ->
-                        messages.text(
-                                "opening.ssh." + problem.kind().name().toLowerCase(Locale.ROOT),
-                                server,
-                                problem.host().toString(),
-                                problem.words(),
-                                "ssh " + String.join(" ", problem.host().arguments())));
+        return Troubles.ofSsh(trouble)
+                .map(problem -> messages.text(Troubles.text(problem, server)));
     }
 
     private String details(String server, Trouble trouble) {

@@ -60,7 +60,7 @@ public final class ClientSource implements ClusterSource {
 
     @Override
     public Server server() {
-        var server = explained(() -> api.server().get());
+        var server = explained(() -> diagnosed(api.server()::get));
         capabilities = Capabilities.of(server);
         return server.isTrusted() && server.authUserName().isEmpty()
                 ? namingCaller(server)
@@ -83,12 +83,12 @@ public final class ClientSource implements ClusterSource {
 
     @Override
     public Cluster cluster() {
-        return explained(() -> api.cluster().get());
+        return explained(() -> diagnosed(api.cluster()::get));
     }
 
     @Override
     public List<ClusterMember> members() {
-        return distinct(ofCluster(() -> api.members().list()));
+        return distinct(ofCluster(() -> diagnosed(api.members()::list)));
     }
 
     /// Drops members with a blank or duplicate name, since the name is their only identifier.
@@ -335,6 +335,15 @@ public final class ClientSource implements ClusterSource {
                 return List.of();
             }
             throw explain(failure);
+        }
+    }
+
+    /// Runs a read whose failure interrupts the link, and so must not blame a daemon for a tunnel.
+    private <T> T diagnosed(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (ClientException failure) {
+            throw api.route().diagnose(failure);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.model.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.InstanceExec;
@@ -20,11 +21,14 @@ import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.cloud.wire.TlsConnection;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.PortProbe;
 import dev.pileus.model.store.PortProbe.Result;
+import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.ClusterOptions;
@@ -166,6 +170,24 @@ class SshRoutesIT {
         assertThat(bastion.logins()).isEqualTo(before);
         assertThat(probe(route(sharing), "m1")).isEqualTo(Result.ANSWERS_THROUGH_PROXY);
         knownKey = Files.readString(bastion.knownHosts());
+    }
+
+    @Test
+    void aHangingTunnelIsNoReasonForARepair() {
+        try (var connection = opened(connector.open(saved))) {
+            bastion.unplug();
+            assertThat(trouble(connection)).matches(trouble -> !Troubles.mayNeedRepair(trouble));
+        } finally {
+            bastion.reconnect();
+        }
+    }
+
+    @Test
+    void aHangingDaemonIsAReasonForARepair() throws IOException {
+        try (var connection = opened(connector.open(saved));
+                var _ = cluster.pause("m1")) {
+            assertThat(trouble(connection)).isInstanceOf(Trouble.NoAnswer.class);
+        }
     }
 
     @Test
@@ -344,6 +366,12 @@ class SshRoutesIT {
         files.upload(Files.write(folder.resolve("up"), bytes), "/data", _ -> {});
         files.download("/data", folder.resolve("down"), _ -> {});
         assertThat(folder.resolve("down")).hasBinaryContent(bytes);
+    }
+
+    private static Trouble trouble(ClusterConnection connection) {
+        var brief = Duration.ofSeconds(2);
+        var source = new ClientSource(connection.api().within(new Timeouts(brief, brief, brief)));
+        return catchThrowableOfType(Trouble.TroubleException.class, source::members).trouble();
     }
 
     private static Opening openSocket(String path) {

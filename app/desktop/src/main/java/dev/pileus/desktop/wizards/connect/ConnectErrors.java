@@ -49,7 +49,7 @@ final class ConnectErrors {
     private static Phrase headline(SshProblem problem, String server) {
 
         return Phrase.of(
-                problem.kind().isOfRoute() ? "connect.fail.network" : "connect.fail.daemon",
+                problem.kind().isOfTarget() ? "connect.fail.daemon" : "connect.fail.network",
                 server);
     }
 

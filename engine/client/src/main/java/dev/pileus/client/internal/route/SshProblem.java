@@ -36,6 +36,11 @@ public record SshProblem(Kind kind, SshHost host, String words) {
             };
         }
 
+        /// Returns whether the ssh host has reported on the target, which a hanging tunnel cannot.
+        public boolean isOfTarget() {
+            return !isOfRoute() && this != TARGET_SILENT;
+        }
+
         private String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
