@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /// Probes from this computer which members are reachable, since a cluster without a quorum cannot
 /// report it.
@@ -52,18 +54,38 @@ public final class AnsweringMembers {
                 members.stream()
                         .flatMap(member -> HostAddress.tryParse(member.url()).stream())
                         .toList();
-        return summarize(
+        return probeEach(
+                members,
+                route.tunnel().isPresent() ? SSH_PROCESSES : Integer.MAX_VALUE,
+                member -> probe(route, member, addresses));
+    }
+
+    /// Probes the members. Silence behind a proxy counts only if the proxy still works afterwards,
+    /// since it may have begun to hang after the first answer.
+    static Probes probeEach(
+            List<DatabaseMember> members, int atOnce, Function<DatabaseMember, PortProbe> probe) {
+        var results =
                 members.stream()
                         .gather(
                                 Gatherers.mapConcurrent(
-                                        route.tunnel().isPresent()
-                                                ? SSH_PROCESSES
-                                                : Integer.MAX_VALUE,
-                                        member ->
-                                                Map.entry(
-                                                        member.name(),
-                                                        probe(route, member, addresses))))
-                        .toList());
+                                        atOnce,
+                                        member -> Map.entry(member.name(), probe.apply(member))))
+                        .toList();
+        var certain =
+                results.stream()
+                        .filter(one -> one.getValue().result() != Result.PROXY_SILENT)
+                        .toList();
+        boolean silenceCounts =
+                certain.size() < results.size()
+                        && IntStream.range(0, members.size())
+                                .filter(index ->
+                                        results.get(index).getValue().result()
+                                                == Result.ANSWERS_THROUGH_PROXY)
+                                .limit(1)
+                                .mapToObj(members::get)
+                                .map(probe)
+                                .anyMatch(again -> again.result() == Result.ANSWERS_THROUGH_PROXY);
+        return summarize(silenceCounts ? results : certain);
     }
 
     /// Combines the members' probe results. A probe that got no answer through the proxy is
