@@ -18,6 +18,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Logins;
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
@@ -49,6 +50,7 @@ final class ApiClusterAccess implements ClusterAccess {
     private static final Duration PROBE = Duration.ofSeconds(5);
     private static final Timeouts MARKER =
             new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(15), Duration.ofSeconds(30));
+    private static final Timeouts FAILOVER = new Timeouts(PROBE, PROBE, PROBE.multipliedBy(2));
     private static final int UNAVAILABLE = 503;
 
     private final ServerApi api;
@@ -95,6 +97,19 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
+    public Optional<SshProblem> tunnelProblem() {
+        if (api.route().tunnel().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            api.within(FAILOVER).cluster().get();
+            return Optional.empty();
+        } catch (ClientException failed) {
+            return Troubles.ofTunnel(Trouble.of(api.route().diagnose(failed)));
+        }
+    }
+
+    @Override
     public CephServices cephServices() {
         return cephServices;
     }
@@ -118,7 +133,7 @@ final class ApiClusterAccess implements ClusterAccess {
     /// pinned to one endpoint never switch away from a dead one.
     private Endpoint entry() {
         if (!isSocket()) {
-            api.within(new Timeouts(PROBE, PROBE, PROBE.multipliedBy(2))).cluster().get();
+            api.within(FAILOVER).cluster().get();
         }
         return api.firstEndpoint();
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
@@ -39,6 +40,9 @@ interface ClusterAccess {
 
     /// Returns whether the connection uses single sign-on and needs a new login.
     boolean hasLoginEnded();
+
+    /// Returns what ssh reports if no member is reached, and the tunnel may be the cause.
+    Optional<SshProblem> tunnelProblem();
 
     /// Asks a member for its version and process id, at its own address or, if that fails, through
     /// the cluster.

@@ -146,7 +146,9 @@ final class MaintenanceSteps implements AutoCloseable {
             return await(
                     step,
                     name,
-                    Gate.unknown(Gate.Kind.MEMBER, GateRules.silent(List.of(name))),
+                    Gate.unknown(
+                            Gate.Kind.MEMBER,
+                            context.tunnelProblem(name).orElse(GateRules.silent(List.of(name)))),
                     context.limits().gate());
         }
         if (survey.isUnderway(name)) {

@@ -59,8 +59,11 @@ final class RebootProof {
         }
         var probe = context.cluster().probe(name, member.url());
         if (!probe.serves()) {
-            seenAway.add(name);
-            return new Finding(State.AWAY, GateRules.silent(List.of(name)));
+            var tunnel = context.tunnelProblem(name);
+            if (tunnel.isEmpty()) {
+                seenAway.add(name);
+            }
+            return new Finding(State.AWAY, tunnel.orElse(GateRules.silent(List.of(name))));
         }
         if (byHand && !probe.tellsUptime()) {
             return seenAway.contains(name) || probe.daemon() != boot.daemon()
@@ -81,6 +84,9 @@ final class RebootProof {
     private Finding back(MemberRun member, String proof) {
         return context.cluster().probe(member.name(), member.url()).serves()
                 ? new Finding(State.BACK, Phrase.of(proof))
-                : new Finding(State.AWAY, Phrase.of("rollingrun.proof.noDaemon", member.name()));
+                : new Finding(
+                        State.AWAY,
+                        context.tunnelProblem(member.name())
+                                .orElse(Phrase.of("rollingrun.proof.noDaemon", member.name())));
     }
 }

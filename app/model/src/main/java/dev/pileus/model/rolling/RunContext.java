@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -150,6 +151,11 @@ record RunContext(
     Gates beforeTurn(Gates gates, List<String> turn) {
         ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
         return new HostServiceGate(this).mayStop(gates, turn);
+    }
+
+    /// Explains that a member's state is unknown, if the ssh tunnel may be why it seems silent.
+    Optional<Phrase> tunnelProblem(String member) {
+        return cluster.tunnelProblem().map(problem -> Troubles.text(problem, member));
     }
 
     CephGates ceph() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
@@ -11,7 +12,6 @@ import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.plan.internal.RunProgress;
-import dev.pileus.model.rolling.HostRunner.JobState;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.services.internal.HostStatements;
@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 /// that it is sent, and records each one that a gate should have prevented.
 final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     volatile boolean loginEnded;
+    Optional<SshProblem> tunnel = Optional.empty();
 
     final List<String> names;
     final List<MaintenancePlan> plans = new ArrayList<>();
@@ -167,6 +168,9 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
 
     @Override
     public synchronized Probe probe(String member, String url) {
+        if (tunnel.isPresent()) {
+            return Probe.without(Standing.UNKNOWN);
+        }
         if (down.contains(member)) {
             return Probe.without(Standing.SILENT);
         }
@@ -278,6 +282,11 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (!condition) {
             violations.add(otherwise);
         }
+    }
+
+    @Override
+    public Optional<SshProblem> tunnelProblem() {
+        return tunnel;
     }
 
     @Override

@@ -116,6 +116,7 @@ class RollingIT {
 
             until(runner, _ -> hosts.reboots().contains("m1"));
             bastion.stop();
+            until(runner, run -> run.waiting().toString().contains("opening.ssh.tunnel_broken"));
             var rebooted = hosts.reboots();
             await().during(Duration.ofSeconds(8))
                     .atMost(LONG)

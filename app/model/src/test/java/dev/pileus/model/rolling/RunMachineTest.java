@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.rolling.Hold.Choice;
@@ -322,6 +323,25 @@ class RunMachineTest {
         assertThat(cluster.done(Step.RESTORE)).isEmpty();
         console.answer(Choice.CONFIRM);
         console.finish();
+    }
+
+    @Test
+    void takesABrokenTunnelNeitherForSilenceNorForARestart() {
+        cluster.tellsUptime = false;
+        var console = byHand("m4");
+        console.paused();
+
+        cluster.tunnel = SshProblem.in("ssh gate: tunnel broken [Connection refused]");
+        console.until(run -> run.waiting().isPresent());
+        assertThat(console.run().waiting().orElseThrow().gates())
+                .map(gate -> FakeConsole.ENGLISH.text(gate.text()))
+                .singleElement()
+                .asString()
+                .contains("tunnel through gate is broken", "m4 is unknown");
+
+        cluster.tunnel = Optional.empty();
+        console.idle();
+        assertThat(console.paused().choices()).doesNotContain(Choice.CONFIRM);
     }
 
     @Test
