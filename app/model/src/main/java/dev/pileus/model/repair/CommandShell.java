@@ -1,6 +1,8 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.model.text.Phrase;
 import java.io.IOException;
+import java.util.Optional;
 
 /// Runs commands of a POSIX shell as root on the host of one member.
 public interface CommandShell {
@@ -12,6 +14,11 @@ public interface CommandShell {
     /// @param input the standard input, which is closed afterwards
     /// @throws IOException if the shell cannot be started, or the output cannot be read
     MemberShell.Result run(String command, String input) throws IOException, InterruptedException;
+
+    /// Returns why this shell fails every command without trying to connect, if it does.
+    default Optional<Phrase> refusal() {
+        return Optional.empty();
+    }
 
     /// Returns whether SSH failed (exit code 255) rather than the command.
     default boolean hasNoConnection(MemberShell.Result result) {

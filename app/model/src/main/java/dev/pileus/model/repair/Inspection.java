@@ -49,7 +49,7 @@ public record Inspection(
             return new Attempt.Failed(
                     Phrase.of("repair.ssh", shell.host()),
                     shown.output(),
-                    Phrase.of("repair.ssh.advice", shell.host()));
+                    shell.refusal().orElse(Phrase.of("repair.ssh.advice", shell.host())));
         }
         if (!shown.isDone()) {
             return failed("repair.refused", commands.show() + "\n" + shown.output());

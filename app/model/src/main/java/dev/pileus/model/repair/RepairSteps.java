@@ -67,7 +67,12 @@ final class RepairSteps {
             if (!result.isDone()) {
                 throw new FailedException(
                         shell.hasNoConnection(result)
-                                ? Phrase.of("repair.noConnection", shell.host(), result.output())
+                                ? shell.refusal()
+                                        .orElse(
+                                                Phrase.of(
+                                                        "repair.noConnection",
+                                                        shell.host(),
+                                                        result.output()))
                                 : Phrase.verbatim(result.output()));
             }
             return result.output();

@@ -199,7 +199,8 @@ final class ShellHosts implements HostRunner {
         var output = shortened(result.output());
         return new Reply.Trouble(
                 shell.hasNoConnection(result)
-                        ? Phrase.of("rollingrun.host.ssh", shell.host(), output)
+                        ? shell.refusal()
+                                .orElse(Phrase.of("rollingrun.host.ssh", shell.host(), output))
                         : Phrase.of("rollingrun.host.exit", result.exitCode(), output));
     }
 }

@@ -7,6 +7,7 @@ import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.repair.CommandShell;
 import dev.pileus.model.repair.MemberShell;
+import dev.pileus.model.text.Phrase;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -87,13 +88,16 @@ public record HostRoute(Route route) {
         }
     }
 
-    /// Fails in the manner and the language of `ssh`, without starting it.
+    /// Fails in the manner of `ssh`, without starting it.
     private record BehindProxy(String host) implements CommandShell {
         @Override
         public MemberShell.Result run(String command, String input) {
-            return new MemberShell.Result(
-                    MemberShell.NO_CONNECTION,
-                    "The cluster is behind a proxy, which ssh does not use. Begin the destination with -J BASTION, or with -J none to connect directly.");
+            return new MemberShell.Result(MemberShell.NO_CONNECTION, "");
+        }
+
+        @Override
+        public Optional<Phrase> refusal() {
+            return Optional.of(Phrase.of("repair.ssh.behindProxy", host));
         }
     }
 }

@@ -2,9 +2,16 @@ package dev.pileus.model.repair.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Product;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.repair.AdminCommands;
+import dev.pileus.model.repair.Inspection;
 import dev.pileus.model.repair.MemberShell;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,7 +52,11 @@ class HostRouteTest {
         var result = shell.run("true", "");
 
         assertThat(shell.hasNoConnection(result)).isTrue();
-        assertThat(result.output()).contains("-J BASTION");
+        var attempt =
+                (Inspection.Attempt.Failed)
+                        Inspection.run(shell, AdminCommands.usual(Product.INCUS), "", List.of());
+        assertThat(new Messages(Language.JAPANESE, Clock.systemUTC()).text(attempt.advice()))
+                .contains("プロキシ", "-J none");
         assertThat(proxy.shell("alias")).isEqualTo(new MemberShell("alias"));
     }
 }
