@@ -14,6 +14,7 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,10 @@ class BastionWindowIT {
             loseTunnel(window, bastion);
             useTerminal(window);
             loseDaemons(window, cluster);
+            try (var files = Files.list(settings.resolve("hosts"))) {
+                assertThat(Files.readString(files.findFirst().orElseThrow()))
+                        .contains("-4 " + SshBastion.HOST, "-p 22 ", "/{member}");
+            }
         }
     }
 
@@ -135,6 +140,8 @@ class BastionWindowIT {
                                         .getText()
                                         .startsWith(cluster.root().toString())));
         window.choose("#repair-member", "m2");
+        window.type("#repair-host", "-4 " + SshBastion.HOST);
+        window.click("#repair-save");
         window.photographInAllLooks("route-repair");
         window.click("#wizard-next");
         window.awaitShown("the repairs", () -> window.shows("#repair-recipes"));

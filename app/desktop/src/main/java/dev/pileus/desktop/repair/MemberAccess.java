@@ -10,6 +10,7 @@ import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.CommandShell;
 import dev.pileus.model.repair.internal.HostRoute;
 import dev.pileus.model.repair.internal.SshArguments;
+import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.rolling.internal.MemberPlaceholders;
 import java.nio.file.Path;
@@ -17,8 +18,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -51,6 +55,9 @@ final class MemberAccess {
     final StringProperty directory = new SimpleStringProperty();
     final StringProperty stop = new SimpleStringProperty();
     final StringProperty start = new SimpleStringProperty();
+
+    /// Whether the destination and the directory are saved once they have led to a member.
+    final BooleanProperty saving = new SimpleBooleanProperty();
 
     /// How commands reach the member's host: run on this computer, over SSH, or by the user.
     enum Way {
@@ -210,6 +217,16 @@ final class MemberAccess {
     Function<HostAddress, CommandShell> shells() {
         var typed = host.get();
         return address -> route.shell(SshArguments.withHost(typed, address.host()));
+    }
+
+    /// Returns the change that puts the values typed so far into the cluster's host access.
+    UnaryOperator<HostSettings> savedFor(MemberPlaceholders reached) {
+        var typed =
+                way.get() == Way.SSH
+                        ? HostAccess.Host.ssh(host.get())
+                        : HostAccess.Host.THIS_COMPUTER;
+        var state = commands().stateDirectory();
+        return settings -> settings.with(reached, typed, state);
     }
 
     CommandShell shell() {

@@ -29,10 +29,11 @@ public final class RepairActions {
                         new RepairWorkflow(
                                         context.cluster().image(),
                                         context.connection(),
+                                        hosts,
                                         time,
                                         context.tasks(),
                                         done)
-                                .adopting(hosts, context.lifetime());
+                                .adopting(context.lifetime());
         context.offer(
                 Action.of(
                         ClusterStatus.REPAIR,

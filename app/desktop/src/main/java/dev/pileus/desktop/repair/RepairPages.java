@@ -157,6 +157,7 @@ final class RepairPages {
                 workflow.access.host,
                 workflow.access.directory);
         field(form, "directory", workflow.access.directory);
+        form.tick("repair-save", Phrase.of("repair.save"), workflow.access.saving);
         field(form, "admin", workflow.access.admin);
         field(form, "stop", workflow.access.stop);
         field(form, "start", workflow.access.start);

@@ -24,6 +24,7 @@ import dev.pileus.model.repair.RaftNodeRemoval;
 import dev.pileus.model.repair.Recipe;
 import dev.pileus.model.repair.internal.HostRoute;
 import dev.pileus.model.rolling.internal.HostInquiry;
+import dev.pileus.model.rolling.internal.MemberPlaceholders;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -53,6 +54,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private final ObservableValue<ClusterImage> cluster;
     private final Tasks tasks;
     private final ClientRoute route;
+    private final Supplier<HostInquiry> hosts;
     final MemberAccess access;
     private final InstantSource time;
     private final Consumer<StepPlan> finished;
@@ -95,12 +97,14 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     RepairWorkflow(
             ObservableValue<ClusterImage> cluster,
             ClusterConnection connection,
+            Supplier<HostInquiry> hosts,
             InstantSource time,
             Tasks tasks,
             Consumer<StepPlan> finished) {
         super(tasks, new Page.FindOut());
         this.cluster = cluster;
         this.tasks = tasks;
+        this.hosts = hosts;
         this.route = connection.api().route();
         this.access =
                 new MemberAccess(
@@ -147,7 +151,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     }
 
     /// Reads the cluster's host access in the background, and fills it in.
-    RepairWorkflow adopting(Supplier<HostInquiry> hosts, Lifetime lifetime) {
+    RepairWorkflow adopting(Lifetime lifetime) {
         tasks.start(
                 "read host settings",
                 lifetime,
@@ -303,7 +307,30 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private void choose(Inspection inspection) {
         update(diagnosis.get().with(inspection));
         recipe.set(diagnosis.get().suggestion());
-        show(new Page.Choose(inspection));
+        var next = new Page.Choose(inspection);
+        if (access.saving.get()) {
+            saveAccess(inspection.member(), next);
+        } else {
+            show(next);
+        }
+    }
+
+    private void saveAccess(String member, Page next) {
+        var url =
+                diagnosis.get().members().stream()
+                        .filter(one -> one.name().equals(member))
+                        .map(DatabaseMember::url)
+                        .findFirst()
+                        .orElse("");
+        var change = access.savedFor(new MemberPlaceholders(member, url));
+        await(
+                Phrase.of("connect.wait.save"),
+                () -> {
+                    var inquiry = hosts.get();
+                    inquiry.save(change.apply(inquiry.settings()));
+                    return next;
+                },
+                this::show);
     }
 
     /// Provides an address field for each member; an existing field keeps its value.

@@ -3,6 +3,7 @@ package dev.pileus.model.rolling.internal;
 import dev.pileus.model.rolling.HostAccess;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// What this console has saved about the hosts of one cluster. It is never read from the cluster,
 /// since the gate command runs as root.
@@ -16,6 +17,30 @@ public record HostSettings(
         stateDirectory = stateDirectory.strip();
         elsewhere = Set.copyOf(elsewhere);
         gate = gate.strip();
+    }
+
+    /// Returns a copy with what has worked for one member. The destination applies to that member
+    /// alone, unless it is the first one and names the member's address.
+    public HostSettings with(MemberPlaceholders member, HostAccess.Host host, String directory) {
+        var template =
+                member.fill(stateDirectory).equals(directory)
+                        ? stateDirectory
+                        : directory.replaceAll(
+                                "(?<=/)" + Pattern.quote(member.name()) + "(?=/|$)", "{member}");
+        return new HostSettings(accessWith(member, host), template, elsewhere, gate);
+    }
+
+    private HostAccess accessWith(MemberPlaceholders member, HostAccess.Host host) {
+        var before = access.of(member.name());
+        if (host.equals(new HostAccess.Host(before.way(), member.fill(before.destination())))) {
+            return access;
+        }
+        var general = host.destination().replaceFirst("[^@\\s]+$", "{address}");
+        return !reachesHosts()
+                        && host.way() == HostAccess.Way.SSH
+                        && member.fill(general).equals(host.destination())
+                ? HostAccess.ssh(general)
+                : access.with(member.name(), host);
     }
 
     /// Returns whether commands reach any host.
