@@ -60,7 +60,8 @@ public final class ConnectOptions {
 
     /// Returns the connection settings of the cluster without contacting it.
     public SavedConnection resolve(Invocation invocation) {
-        return found(invocation, connector(invocation, book(invocation)), required()).connection();
+        return found(invocation, via.resolving(connector(invocation, book(invocation))), required())
+                .connection();
     }
 
     /// Opens the cluster for a command that may change it. The connection has the production and
@@ -97,7 +98,7 @@ public final class ConnectOptions {
     private ConnectedCluster connect(Invocation invocation, Target wanted) {
         var book = book(invocation);
         var connector = connector(invocation, book);
-        var found = found(invocation, connector, wanted);
+        var found = found(invocation, via.resolving(connector), wanted);
         Opening opening;
         try {
             opening =

@@ -47,7 +47,9 @@ final class LoginCommand extends ConsoleCommand {
     protected int run(Invocation invocation) throws IOException, InterruptedException {
         var book = ConnectOptions.book(invocation);
         var usual = ConnectOptions.connector(invocation, book);
-        var found = ConnectOptions.found(invocation, usual, Objects.requireNonNull(target));
+        var found =
+                ConnectOptions.found(
+                        invocation, via.resolving(usual), Objects.requireNonNull(target));
         var connector = via.applyTo(usual, found.connection());
         var logins = connector.logins();
         var connection =

@@ -20,6 +20,11 @@ final class RouteOption {
                     "go through the bastion ssh://USER@HOST or a proxy URL, or direct; saved with a token or login")
     private @Nullable Route route;
 
+    /// Returns a connector that resolves an address to the cluster behind this route.
+    Connector resolving(Connector connector) {
+        return route == null ? connector : connector.via(route);
+    }
+
     /// Returns the connector for one connection. Other clusters must keep their saved routes.
     Connector applyTo(Connector connector, SavedConnection connection) {
         if (route == null) {

@@ -43,7 +43,7 @@ final class Startup {
         var texts = new OpeningTexts(messages);
         var token = options.token();
         boolean person = !options.captures();
-        var resolution = services.connector().find(target);
+        var resolution = services.connector(options.route()).find(target);
         if (!(resolution instanceof Resolution.Found(var connection, var origin))) {
             throw new StartException(texts.of(resolution));
         }

@@ -199,7 +199,9 @@ public final class ConnectionBook {
                     saved.name().equals(open.connection().name())
                             && saved.endpoints().stream()
                                     .filter(Endpoint.Https.class::isInstance)
-                                    .anyMatch(open.api().endpoints()::contains);
+                                    .anyMatch(open.api().endpoints()::contains)
+                            && !new ConnectionNames(this)
+                                    .isOnAnotherNetwork(saved, open.connection(), open.route());
             if (saved.pin().equals(Optional.of(before)) || (isOpen && !vouched)) {
                 ConnectionEntry.write(saved.expecting(now), entry(document, saved.name()));
             }

@@ -2,6 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.RemoteSocket;
+import dev.pileus.model.connections.internal.Route;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,12 +38,25 @@ public final class ConnectionNames {
                 .orElseThrow();
     }
 
-    /// Recognises a saved cluster that has the same private addresses behind another route.
     private boolean isOnAnotherNetwork(String name, ClusterConnection cluster) {
         return book.named(name)
-                .filter(saved -> !saved.pin().equals(cluster.connection().pin()))
-                .filter(saved -> !book.route(saved).equals(cluster.route()))
+                .filter(saved ->
+                        isOnAnotherNetwork(saved, cluster.withLearnedAddresses(), cluster.route()))
                 .isPresent();
+    }
+
+    /// Recognises another certificate behind another route, where private addresses may repeat.
+    boolean isOnAnotherNetwork(SavedConnection saved, SavedConnection other, Route route) {
+        boolean sameCertificate =
+                saved.pin().equals(other.pin())
+                        && (saved.pin().isPresent() || saved.authority().equals(other.authority()));
+        return !sameCertificate && !book.route(saved).equals(route);
+    }
+
+    /// Returns whether two connections share an address, and a route or a certificate. Not API.
+    public boolean isSameCluster(SavedConnection one, SavedConnection other) {
+        return !Collections.disjoint(one.endpoints(), other.endpoints())
+                && !isOnAnotherNetwork(one, other, book.route(other));
     }
 
     /// Returns the saved connection with this name if it belongs to another cluster.

@@ -27,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,8 @@ public final class Connector {
     private final Identities identities;
     private final InstantSource time;
     private final ProxySettings proxy;
-    private final Function<SavedConnection, Route> routes;
+    private final ConnectionBook book;
+    private final Optional<Route> chosen;
 
     /// Makes a connector that uses the proxy in the environment of this process.
     ///
@@ -64,7 +64,8 @@ public final class Connector {
         this.configuration = book.directory();
         this.time = time;
         this.proxy = proxy;
-        this.routes = book::route;
+        this.book = book;
+        this.chosen = Optional.empty();
     }
 
     private Connector(Connector other, Route route) {
@@ -73,7 +74,8 @@ public final class Connector {
         identities = other.identities;
         time = other.time;
         proxy = other.proxy;
-        routes = _ -> route;
+        book = other.book;
+        chosen = Optional.of(route);
     }
 
     /// Returns a connector that takes this route instead of the saved ones. Not API.
@@ -88,7 +90,7 @@ public final class Connector {
                 .orElseGet(() ->
                         connection.endpoints().stream().allMatch(Endpoint.Unix.class::isInstance)
                                 ? Route.ENVIRONMENT
-                                : routes.apply(connection));
+                                : chosen.orElseGet(() -> book.route(connection)));
     }
 
     /// Returns the certificate that an endpoint presents along a connection's route.
@@ -102,13 +104,13 @@ public final class Connector {
     /// Resolves a target like [#find], but reports a remote that needs a login as
     /// [Resolution.SingleSignOn], and treats its address as a new one.
     public Resolution resolve(Target target) {
-        return directory.resolve(target);
+        return directory.resolve(target, chosen);
     }
 
     /// Resolves a target to connection settings, without network access. A remote with single
     /// sign-on is found like any other, and opens after a login.
     public Resolution find(Target target) {
-        return directory.find(target);
+        return directory.find(target, chosen);
     }
 
     /// Returns the access to single sign-on.

@@ -6,6 +6,8 @@ import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.Remote.Authentication;
 import dev.pileus.model.connections.Resolution.Origin;
+import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;
 import java.util.Comparator;
@@ -26,20 +28,21 @@ final class Directory {
     }
 
     /// Resolves a target for [Connector#resolve].
-    Resolution resolve(Target target) {
-        return resolve(target, false);
+    Resolution resolve(Target target, Optional<Route> route) {
+        return resolve(target, route, false);
     }
 
-    Resolution find(Target target) {
-        return resolve(target, true);
+    Resolution find(Target target, Optional<Route> route) {
+        return resolve(target, route, true);
     }
 
     /// Resolves a target.
     ///
+    /// @param route the one that the user has chosen, if any
     /// @param signOn whether a remote with single sign-on counts as found
-    private Resolution resolve(Target target, boolean signOn) {
+    private Resolution resolve(Target target, Optional<Route> route, boolean signOn) {
         return switch (target) {
-            case Target.Address(var endpoint) -> byAddress(endpoint, signOn);
+            case Target.Address(var endpoint) -> byAddress(endpoint, route, signOn);
             case Target.Name(var name) ->
                     book.named(name)
                             .map(Directory::saved)
@@ -99,17 +102,37 @@ final class Directory {
         return counts ? authority : Authority.SYSTEM;
     }
 
-    /// Resolves an address. A known one reuses its pinned fingerprint and client certificate.
-    private Resolution byAddress(Endpoint endpoint, boolean signOn) {
-        return book.at(endpoint)
+    /// Resolves an address. A known one reuses its pinned fingerprint and client certificate. Among
+    /// clusters that share a private address, only the route can choose.
+    private Resolution byAddress(Endpoint endpoint, Optional<Route> route, boolean signOn) {
+        var known =
+                book.connections().stream()
+                        .filter(one -> one.endpoints().contains(endpoint))
+                        .toList();
+        var unknown = new Resolution.Found(fresh(endpoint, List.of(endpoint)), Origin.NEW_ADDRESS);
+        var names = new ConnectionNames(book);
+        if (known.stream().allMatch(one -> names.isSameCluster(known.getFirst(), one))) {
+            return known.stream()
+                    .findFirst()
+                    .map(Directory::saved)
+                    .or(() ->
+                            stockAt(endpoint)
+                                    .filter(remote -> signOn || !signsOn(remote))
+                                    .map(remote -> stock(remote, signOn)))
+                    .orElse(unknown);
+        }
+        if (route.isEmpty()) {
+            return new Resolution.Unusable(
+                    Phrase.of(
+                            "opening.ambiguous",
+                            ConnectionNames.addressOf(endpoint),
+                            String.join(", ", known.stream().map(SavedConnection::name).toList())));
+        }
+        return known.stream()
+                .filter(one -> book.route(one).equals(route.get()))
+                .findFirst()
                 .map(Directory::saved)
-                .or(() ->
-                        stockAt(endpoint)
-                                .filter(remote -> signOn || !signsOn(remote))
-                                .map(remote -> stock(remote, signOn)))
-                .orElseGet(() ->
-                        new Resolution.Found(
-                                fresh(endpoint, List.of(endpoint)), Origin.NEW_ADDRESS));
+                .orElse(unknown);
     }
 
     /// Finds a remote with this address, and prefers one that needs no login.

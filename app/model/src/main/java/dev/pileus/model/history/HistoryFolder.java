@@ -47,7 +47,9 @@ public final class HistoryFolder {
     /// certificate, without reaching the cluster.
     public Optional<HistoryStore> find(SavedConnection connection) {
         var pinned = connection.pin().map(pin -> certificate(pin.hex(), ""));
-        return first(Stream.concat(addresses(connection), pinned.stream())).map(this::store);
+        // A history may have been recorded before the certified name was.
+        var others = pinned.map(Stream::of).orElseGet(() -> addresses(connection, ""));
+        return first(Stream.concat(addresses(connection), others)).map(this::store);
     }
 
     /// Adds the rolling maintenance, the repairs and the failed plans of a connection to the
@@ -115,9 +117,16 @@ public final class HistoryFolder {
     }
 
     private static Stream<String> addresses(SavedConnection connection) {
-        var pin = connection.pin().map(one -> one.hex()).orElse("");
+        return addresses(
+                connection,
+                connection.pin().map(one -> one.hex()).orElse(connection.authority().serverName()));
+    }
+
+    /// Qualifies the addresses by a fingerprint or a certified name, since private ones repeat.
+    private static Stream<String> addresses(SavedConnection connection, String server) {
         return connection.endpoints().stream()
-                .map(endpoint -> "address " + endpoint + " " + pin + " " + connection.identity());
+                .map(endpoint ->
+                        "address " + endpoint + " " + server + " " + connection.identity());
     }
 
     private Optional<String> first(Stream<String> names) {

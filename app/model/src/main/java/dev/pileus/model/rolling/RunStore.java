@@ -4,6 +4,7 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.DamagedFiles;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.files.AtomicFile;
@@ -54,7 +55,7 @@ final class RunStore {
     /// fallback.
     static RunStore of(Path directory, ClusterConnection connection) {
         var folder = directory.resolve("rolling");
-        var address = connection.connection().endpoints().getFirst().toString();
+        var address = connection.connection().endpoints().getFirst() + network(connection.route());
         var name = UUID.nameUUIDFromBytes(address.getBytes(StandardCharsets.UTF_8));
         var alias = folder.resolve(name + ".cluster");
         var key =
@@ -64,6 +65,15 @@ final class RunStore {
                         .or(() -> aliased(alias))
                         .orElse(name.toString());
         return new RunStore(folder, key, Optional.of(alias));
+    }
+
+    /// Distinguishes the networks in which a private address may repeat.
+    private static String network(Route route) {
+        return switch (route) {
+            case Route.Bastion(var host) -> " " + host;
+            case Route.Proxy proxy -> " " + proxy;
+            case Route.Environment _, Route.Direct _, Route.MemberSocket _ -> "";
+        };
     }
 
     private static boolean isKey(String text) {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,7 +163,7 @@ class EditedConnectionsTest {
 
     private static String explain(ConnectionBook book, String target, ConfigProblem... problems) {
         var known = new Directory(book, () -> new FoundRemotes(List.of(), List.of(problems)));
-        return new OpeningTexts(MESSAGES).of(known.resolve(Target.parse(target)));
+        return new OpeningTexts(MESSAGES).of(known.resolve(Target.parse(target), Optional.empty()));
     }
 
     private ConnectionBook bookWith(String field) throws IOException {

@@ -9,7 +9,6 @@ import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,8 +80,8 @@ final class ClusterPicker {
         return book.connections().stream().anyMatch(saved -> sameServer(saved, connection));
     }
 
-    private static boolean sameServer(SavedConnection one, SavedConnection other) {
-        return !Collections.disjoint(one.endpoints(), other.endpoints());
+    private boolean sameServer(SavedConnection one, SavedConnection other) {
+        return new ConnectionNames(book).isSameCluster(one, other);
     }
 
     private static ClusterEntry saved(SavedConnection connection) {

@@ -205,10 +205,11 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     /// Opens an address. If it is known, its pinned fingerprint and client certificate are reused.
     private void resolve(String address) {
         var target = new Target.Address(Endpoint.parse(address));
+        var connector = services.connector(inputs.chosenRoute());
         newAttempt();
         await(
                 Phrase.of("connect.wait.reach", ConnectionNames.addressOf(target.endpoint())),
-                () -> services.connector().find(target),
+                () -> connector.find(target),
                 resolution -> {
                     switch (resolution) {
                         case Resolution.Found(var connection, var _) -> open(connection);

@@ -129,7 +129,7 @@ public final class Connections {
         tasks.start(
                 "resolve target",
                 lifetime,
-                () -> services.connector().find(target),
+                () -> services.connector(route).find(target),
                 resolution -> resolved(resolution, route),
                 failed -> say(WizardError.unexpected(failed)));
     }
