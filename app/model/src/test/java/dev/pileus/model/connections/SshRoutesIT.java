@@ -38,7 +38,6 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.SshBastion;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -321,7 +320,7 @@ class SshRoutesIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 "-Dpileus.ssh.config=" + bastion.config(),
-                                Holder.class.getName(),
+                                TunnelHolder.class.getName(),
                                 Boolean.toString(sharing),
                                 cluster.member("m1").hostAndPort(),
                                 cluster.socket("m1").toString())
@@ -333,21 +332,6 @@ class SshRoutesIT {
             console.toHandle().destroyForcibly();
         }
         await().atMost(LIMIT).until(bastion::clients, List::isEmpty);
-    }
-
-    /// Holds connections to a port and a socket until it is killed.
-    static final class Holder {
-        private Holder() {}
-
-        public static void main(String[] arguments) throws IOException {
-            var tunnel =
-                    new SshTunnel(HOST, SshTunnel.program(), Boolean.parseBoolean(arguments[0]));
-            tunnel.retain();
-            tunnel.toPort(arguments[1]).connect(new InetSocketAddress(0));
-            tunnel.toDaemon(arguments[2]).connect(new InetSocketAddress(0));
-            IO.println("open");
-            IO.readln();
-        }
     }
 
     /// Types into a terminal, and replaces a file, which needs SFTP.
