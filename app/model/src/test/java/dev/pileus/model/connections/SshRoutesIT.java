@@ -219,13 +219,9 @@ class SshRoutesIT {
 
     @Test
     void carriesTheConnectionsOfCephsServices() throws IOException {
-        var identity =
-                new ClientCertificates(InstantSource.system(), new SecureRandom()).create("test");
-        var tls =
-                TlsConnection.connect(
-                        HostAddress.parse(cluster.member("m1").hostAndPort()),
-                        identity,
-                        route(true));
+        var maker = new ClientCertificates(InstantSource.system(), new SecureRandom());
+        var address = HostAddress.parse(cluster.member("m1").hostAndPort());
+        var tls = TlsConnection.connect(address, maker.create("test"), route(true));
         tls.channel().close();
         assertThat(saved.pin()).contains(tls.peer());
     }
