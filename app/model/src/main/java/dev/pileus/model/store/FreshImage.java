@@ -143,6 +143,10 @@ public final class FreshImage {
         holder.change(draft -> {
             draft.members(members.images(listedAt, threshold));
             draft.read(Part.MEMBERS);
+            probed.stream()
+                    .flatMap(one -> load.undelivered(one.serverName()).stream())
+                    .findFirst()
+                    .ifPresent(trouble -> interrupt(draft, trouble, holder.time()));
         });
         ParallelReads.forEach(
                 ObserverRun.all(source, holder, timeout), PARTS_AT_ONCE, ObserverRun::run);
@@ -153,7 +157,8 @@ public final class FreshImage {
     private void probe(LoadWatch load, String member) {
         var soon = holder.time().instant().plus(timeout.dividedBy(2));
         load.read(member, true);
-        if (members.isFailing(member) && holder.time().instant().isBefore(soon)) {
+        boolean failed = members.isFailing(member) || load.undelivered(member).isPresent();
+        if (failed && holder.time().instant().isBefore(soon)) {
             load.read(member, true);
         }
     }

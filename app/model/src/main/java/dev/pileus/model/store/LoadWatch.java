@@ -8,6 +8,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Resources;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.MemberReport.PackedJson;
 import dev.pileus.model.store.Trouble.TroubleException;
@@ -63,6 +64,7 @@ final class LoadWatch {
     private final Map<String, Instant> started = new HashMap<>();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Hardware> hardware = new ConcurrentHashMap<>();
+    private final Map<String, Trouble> undelivered = new ConcurrentHashMap<>();
     private Instant nextRound = Instant.MIN;
 
     /// Creates a watch that records the members' load and reachability in `book`.
@@ -104,6 +106,7 @@ final class LoadWatch {
             var names = members.stream().map(ClusterMember::serverName).collect(Collectors.toSet());
             hardware.keySet().retainAll(names);
             started.keySet().retainAll(names);
+            undelivered.keySet().retainAll(names);
             members.forEach(member -> start(member.serverName(), turns, now));
         }
     }
@@ -158,17 +161,27 @@ final class LoadWatch {
         }
     }
 
+    /// Returns why the last ping of a member never got into the cluster, and so proves nothing.
+    Optional<Trouble> undelivered(String name) {
+        return Optional.ofNullable(undelivered.get(name));
+    }
+
     /// Pings a member, to distinguish one that is unreachable from one that refuses or is slow to
     /// report its load.
     ///
     /// @return false if the request has failed because of the member
     private boolean ping(String name) {
         var began = holder.time().instant();
+        undelivered.remove(name);
         try {
             restarts.process(name, source.processId(name, timeout));
             book.answered(name, holder.time().instant());
             return true;
         } catch (TroubleException failure) {
+            if (failure.trouble() instanceof Trouble.Unreachable
+                    || LoginProblem.in(failure.trouble().words()).isPresent()) {
+                undelivered.put(name, failure.trouble());
+            }
             if (!blamesMember(failure.trouble())) {
                 return true;
             }

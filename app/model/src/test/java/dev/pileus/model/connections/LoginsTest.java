@@ -102,6 +102,17 @@ class LoginsTest {
     }
 
     @Test
+    void aTokenThatIsRejectedOnlyDuringTheProbesIsNotSafe() throws Exception {
+        try (var cluster = open(logIn())) {
+            server.rejectsProbes = true;
+
+            var image = FreshImage.read(cluster.api(), Set.of(), Duration.ofSeconds(30), () -> now);
+
+            assertThat(Doubt.aboutQuorum(image)).containsExactly(new Doubt.Outdated());
+        }
+    }
+
+    @Test
     void tellsAnUnreachableProviderFromAnotherClusterAndALogout() throws Exception {
         var connection = logIn();
         ConnectionBook.in(home).save(connection);

@@ -20,6 +20,7 @@ final class SignOnServer extends Dispatcher {
     final List<String> served = new CopyOnWriteArrayList<>();
     volatile boolean lxd;
     volatile boolean rejectsAll;
+    volatile boolean rejectsProbes;
     volatile String agent = "";
     volatile Runnable afterMemberList = () -> {};
     private final MockWebServer server = new MockWebServer();
@@ -60,7 +61,8 @@ final class SignOnServer extends Dispatcher {
                 && !agent.matches("LXD [\\d.]+ \\(.+; .+\\) \\(cookiejar\\)")) {
             return error(400, "The agent keeps no cookies");
         }
-        if (rejectsAll || !provider.accepts(bearer)) {
+        boolean probe = request.getUrl().queryParameter("target") != null;
+        if (rejectsAll || (rejectsProbes && probe) || !provider.accepts(bearer)) {
             var refusal = error(401, "Cannot verify " + bearer);
             provider.incusHeaders()
                     .forEach((name, value) ->
