@@ -125,6 +125,7 @@ class LinuxHardwareTest {
         var port = card.ports().getFirst();
         assertThat(port.id()).isEqualTo("eth0");
         assertThat(port.linkDetected()).isTrue();
+        assertThat(Json.mapper().writeValueAsString(port)).contains("\"link_detected\":");
         assertThat(port.linkSpeed()).isNull();
         assertThat(resources().network().total()).isEqualTo(1);
         var disk = resources().storage().disks().getFirst();
@@ -164,7 +165,7 @@ class LinuxHardwareTest {
         assertThat(resources.memory().used()).isBetween(1L, resources.memory().total());
         assertThat(here.load().uptime()).isPositive();
         assertThat(Json.mapper().writeValueAsString(resources))
-                .contains("\"Average1Min\":", "\"numa_node\":", "\"link_detected\":");
+                .contains("\"Average1Min\":", "\"numa_node\":");
     }
 
     private HostResources resources() {
