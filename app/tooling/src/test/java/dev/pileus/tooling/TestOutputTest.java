@@ -21,7 +21,7 @@ class TestOutputTest {
             set -eo pipefail
             root=$0 output=$1 ending=$2
             . "$root/.ci/tests"
-            for step in need_jdk need_drawing satisfy; do eval "$step() { :; }"; done
+            for step in need_jdk need_drawing need_unit_tests satisfy; do eval "$step() { :; }"; done
             maven() {
                 cd "$root" && mkdir surefire-reports
                 echo '  <testcase name="works" classname="a.OneTest"/>' >surefire-reports/a.xml
