@@ -123,7 +123,8 @@ class WizardPicturesIT {
         inBothLooksAndLanguages("welcome");
         window.click("#picker");
         window.photographMenu("picker");
-        assertThat(window.offered()).containsExactly("prod-west", "prod-east", "lab", "local");
+        assertThat(window.offered())
+                .containsExactly("prod-west", "prod-east", "lab", "local", "company");
     }
 
     @Test
