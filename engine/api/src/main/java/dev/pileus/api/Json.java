@@ -35,7 +35,10 @@ public final class Json {
         @Override
         public Instant deserialize(JsonParser parser, DeserializationContext context) {
             var text = parser.getString();
-            var moment = InstantDeserializer.INSTANT.deserialize(parser, context);
+            var moment =
+                    UtcTimestamp.parse(text)
+                            .orElseGet(
+                                    () -> InstantDeserializer.INSTANT.deserialize(parser, context));
             if (moment != null && !isWritable(moment)) {
                 throw context.weirdStringException(text, Instant.class, "no year from 1 to 9999");
             }
