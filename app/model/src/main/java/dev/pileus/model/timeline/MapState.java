@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The members and instances that the cluster map shows at one moment. It is not a [ClusterImage],
 /// so that no plan, check or verdict can be computed from past state.
@@ -32,6 +33,13 @@ public record MapState(
         return isCurrent(image)
                 ? Optional.of(of(image, instancesOf(image.instances())))
                 : Optional.empty();
+    }
+
+    /// Returns this state with no other instances than the named ones.
+    MapState only(Set<InstanceKey> keys) {
+        var kept = HashMap.<InstanceKey, RecordedInstance>newHashMap(keys.size());
+        keys.forEach(key -> kept.computeIfAbsent(key, instances::get));
+        return new MapState(viewer, members, kept);
     }
 
     static boolean isCurrent(ClusterImage image) {

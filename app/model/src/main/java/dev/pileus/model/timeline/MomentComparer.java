@@ -60,7 +60,9 @@ public final class MomentComparer {
             return new Comparison(then, Optional.empty());
         }
         var now = stateOf(present);
-        return new Comparison(then, Optional.of(MapDifference.between(recorded.state(), now)));
+        var keys = replayer.mayDifferFrom(instances);
+        var since = MapDifference.between(recorded.state().only(keys), now.only(keys));
+        return new Comparison(then, Optional.of(since));
     }
 
     @SuppressWarnings(

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Encodes the delta (a "step") from one [MapState] to the next, and replays such steps. A
@@ -98,14 +99,16 @@ final class StateCodec {
     ///
     /// @throws IOException if a step is damaged, or of a later format
     static MapState replay(List<byte[]> steps) throws IOException {
-        return replay(MapState.EMPTY, steps);
+        return replay(MapState.EMPTY, steps, _ -> {});
     }
 
     /// Applies encoded deltas to `base` and returns the resulting state, which shares the unchanged
     /// members and instances with it.
     ///
+    /// @param changed receives each instance that a step adds, changes or removes
     /// @throws IOException if a step is damaged, or of a later format
-    static MapState replay(MapState base, List<byte[]> steps) throws IOException {
+    static MapState replay(MapState base, List<byte[]> steps, Consumer<InstanceKey> changed)
+            throws IOException {
         var viewer = base.viewer();
         var members = new LinkedHashMap<String, RecordedMember>();
         base.members().forEach(member -> members.put(member.name(), member));
@@ -119,7 +122,7 @@ final class StateCodec {
                     var member = member(in);
                     members.put(member.name(), member);
                 }
-                instances(in, instances);
+                instances(in, instances, changed);
                 in.finish();
             }
         } catch (RuntimeException malformed) {
@@ -141,12 +144,18 @@ final class StateCodec {
                 in.number() == 1);
     }
 
-    private static void instances(PackedBytes.Reader in, Map<InstanceKey, RecordedInstance> all) {
+    private static void instances(
+            PackedBytes.Reader in,
+            Map<InstanceKey, RecordedInstance> all,
+            Consumer<InstanceKey> changed) {
         for (int left = in.number(); left > 0; left--) {
-            all.remove(new InstanceKey(in.word(), in.text()));
+            var key = new InstanceKey(in.word(), in.text());
+            changed.accept(key);
+            all.remove(key);
         }
         for (int left = in.number(); left > 0; left--) {
             var key = new InstanceKey(in.word(), in.text());
+            changed.accept(key);
             all.put(key, new RecordedInstance(key, in.word(), in.word(), in.number(), in.word()));
         }
     }

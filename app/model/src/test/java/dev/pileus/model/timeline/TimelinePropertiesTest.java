@@ -63,10 +63,27 @@ class TimelinePropertiesTest {
                 expected.put(at, shown);
             }
             assertReconstructs(recording.timeline(), expected);
+            assertCompares(recording.timeline(), expected, steps);
             recording.reopenAfter(CLOSED);
             assertReconstructs(recording.timeline(), expected);
         } finally {
             delete(folder);
+        }
+    }
+
+    private static void assertCompares(
+            Timeline timeline, Map<Instant, Optional<MapState>> expected, List<Step> steps)
+            throws Exception {
+        var comparer = new MomentComparer(timeline);
+        for (var present : List.of(steps.getFirst().image(), steps.getLast().image())) {
+            for (var moment : expected.entrySet()) {
+                var whole =
+                        moment.getValue()
+                                .flatMap(past ->
+                                        MapState.of(present)
+                                                .map(now -> MapDifference.between(past, now)));
+                assertThat(comparer.compare(moment.getKey(), present).since()).isEqualTo(whole);
+            }
         }
     }
 
