@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 ///
 /// @param status the status string from the server
 /// @param home the failure domain
-/// @param dots the instances, ordered by tone (running first), then by name
+/// @param dots the instances, ordered by tone (running first), then by name; computed when read,
+///   since a large map draws few cards
 /// @param needed whether the database would lose quorum without this member
 record CardContent(
         String member,
@@ -70,14 +71,25 @@ record CardContent(
 
     /// Returns the card content of a member from the recorded history. It never marks the member as
     /// needed for quorum.
-    static CardContent of(RecordedMember member, Collection<RecordedInstance> instances) {
+    static CardContent of(RecordedMember member) {
         var image = member.image();
-        var dots = instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
         return of(
                 image,
-                dots,
+                Stream.empty(),
                 false,
                 Presence.of(image, MemberStanding.of(image), !member.disputed()));
+    }
+
+    /// Returns this card with instances from the recorded history.
+    CardContent with(Collection<RecordedInstance> instances) {
+        var recorded = sorted(instances.stream().map(one -> InstanceDot.of(one, answers())));
+        return new CardContent(
+                member, address, condition, status, message, presence, badges, home, groups,
+                recorded, load, needed);
+    }
+
+    private static List<InstanceDot> sorted(Stream<InstanceDot> dots) {
+        return new LazyList<>(() -> dots.sorted(DOT_ORDER).toList());
     }
 
     private static Stream<InstanceDot> dots(
@@ -103,7 +115,7 @@ record CardContent(
                 RoleBadge.of(member),
                 member.failureDomain(),
                 member.groups().stream().sorted().toList(),
-                dots.sorted(DOT_ORDER).toList(),
+                sorted(dots),
                 answers ? image.load() : Optional.empty(),
                 tight && answers && member.isVoter());
     }

@@ -12,6 +12,7 @@ import javafx.scene.transform.Scale;
 final class LaneFrame extends Pane {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
+    private static final PseudoClass FAR = PseudoClass.getPseudoClass("far");
     private static final double PADDING = 16;
 
     /// The height in screen pixels reserved for the title above a map lane at the lowest zoom,
@@ -86,6 +87,7 @@ final class LaneFrame extends Pane {
             magnification.setX(scale);
             magnification.setY(scale);
             summary.setVisible(!far);
+            pseudoClassStateChanged(FAR, far);
             requestLayout();
         }
     }

@@ -277,16 +277,17 @@ final class MapStage extends Region {
                 known.put(frame.name(), frame);
             }
         }
-        laneLayer
-                .getChildren()
-                .setAll(
-                        layout.lanes().stream()
-                                .map(lane -> {
-                                    var frame = known.computeIfAbsent(lane.name(), LaneFrame::new);
-                                    frame.show(lane, texts);
-                                    return frame;
-                                })
-                                .toList());
+        var frames =
+                layout.lanes().stream()
+                        .map(lane -> {
+                            var frame = known.computeIfAbsent(lane.name(), LaneFrame::new);
+                            frame.show(lane, texts);
+                            return frame;
+                        })
+                        .toList();
+        if (!frames.equals(laneLayer.getChildren())) {
+            laneLayer.getChildren().setAll(frames);
+        }
     }
 
     /// Rebuilds the cards of expected members, which are few and show a countdown. Keeps the node

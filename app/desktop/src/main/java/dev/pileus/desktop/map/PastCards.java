@@ -12,7 +12,7 @@ import java.util.Map;
 /// Builds the member cards for past states of the map. It caches those of the previous call, since
 /// a step of the time slider changes few members. Not thread-safe.
 public final class PastCards {
-    private Map<String, Made> last = Map.of();
+    private Map<RecordedMember, CardContent> last = new HashMap<>();
 
     /// Returns a card for each member of a recorded cluster state, in the order of its member list.
     List<CardContent> of(MapState state) {
@@ -21,23 +21,13 @@ public final class PastCards {
                 .forEach((_, instance) ->
                         byMember.computeIfAbsent(instance.location(), _ -> new ArrayList<>())
                                 .add(instance));
-        var made = new LinkedHashMap<String, Made>();
+        var made = new LinkedHashMap<RecordedMember, CardContent>();
         for (var member : state.members()) {
-            var instances = byMember.getOrDefault(member.name(), List.of());
-            var known = last.get(member.name());
-            made.put(
-                    member.name(),
-                    known != null && known.shows(member, instances)
-                            ? known
-                            : new Made(member, instances, CardContent.of(member, instances)));
+            made.put(member, last.computeIfAbsent(member, CardContent::of));
         }
         last = made;
-        return made.values().stream().map(Made::card).toList();
-    }
-
-    private record Made(RecordedMember member, List<RecordedInstance> instances, CardContent card) {
-        boolean shows(RecordedMember other, List<RecordedInstance> itsInstances) {
-            return member.equals(other) && instances.equals(itsInstances);
-        }
+        return made.values().stream()
+                .map(card -> card.with(byMember.getOrDefault(card.member(), List.of())))
+                .toList();
     }
 }

@@ -143,6 +143,7 @@ public final class ShellWindow {
         body.setMinHeight(0);
         VBox.setVgrow(body, Priority.ALWAYS);
         scene.setRoot(new VBox(banner, body));
+        scene.getRoot().getStyleClass().add("covered");
         drawn.follow(
                 shell.clusters().open(),
                 open ->
