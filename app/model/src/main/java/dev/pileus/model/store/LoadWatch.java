@@ -65,6 +65,7 @@ final class LoadWatch {
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Hardware> hardware = new ConcurrentHashMap<>();
     private final Map<String, Trouble> undelivered = new ConcurrentHashMap<>();
+    private final Instant created;
     private Instant nextRound = Instant.MIN;
 
     /// Creates a watch that records the members' load and reachability in `book`.
@@ -81,6 +82,7 @@ final class LoadWatch {
         this.book = book;
         this.timeout = timeout;
         this.news = news;
+        created = holder.time().instant();
         restarts = new RestartWatch(seen -> holder.change(draft -> draft.observe(seen)));
     }
 
@@ -101,7 +103,7 @@ final class LoadWatch {
                                         started.getOrDefault(member.serverName(), Instant.MIN)))
                 .limit(MOST_CRITICAL)
                 .forEach(member -> start(member.serverName(), criticalTurns, now));
-        if (!now.isBefore(nextRound)) {
+        if (!now.isBefore(nextRound) && !yieldsToInstances(members.size(), now)) {
             nextRound = now.plus(PER_MEMBER.multipliedBy(members.size()));
             var names = members.stream().map(ClusterMember::serverName).collect(Collectors.toSet());
             hardware.keySet().retainAll(names);
@@ -109,6 +111,14 @@ final class LoadWatch {
             undelivered.keySet().retainAll(names);
             members.forEach(member -> start(member.serverName(), turns, now));
         }
+    }
+
+    /// Returns whether a large cluster's first round waits for the first list of instances, which
+    /// its requests would slow down. It waits no longer than between any two rounds.
+    private boolean yieldsToInstances(int members, Instant now) {
+        return members > MOST_CRITICAL
+                && holder.image().pending().contains(UnreadPart.Part.INSTANCES)
+                && now.isBefore(created.plus(PER_MEMBER.multipliedBy(members)));
     }
 
     /// Returns whether a member is polled at every interval, however large the cluster is: a voter,

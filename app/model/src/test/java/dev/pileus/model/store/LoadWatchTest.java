@@ -1,0 +1,35 @@
+package dev.pileus.model.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LoadWatchTest {
+    private static final int MEMBERS = 100;
+
+    private volatile Instant now = Instant.EPOCH;
+
+    @Test
+    void probesALargeClusterAlthoughItsInstancesNeverArrive() throws InterruptedException {
+        var source = new FakeSource();
+        var book = new MemberObservations();
+        book.seen(
+                IntStream.range(0, MEMBERS).mapToObj(at -> Images.member("m" + at)).toList(), now);
+        var reads = new CountDownLatch(MEMBERS);
+        try (var holder = new ClusterImageHolder(() -> now)) {
+            var watch =
+                    new LoadWatch(source, holder, book, Duration.ofSeconds(3), reads::countDown);
+            now = now.plusSeconds(5);
+
+            watch.ask();
+
+            assertThat(holder.image().pending()).contains(UnreadPart.Part.INSTANCES);
+            assertThat(reads.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
+}
