@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.desktop.theme.Swatch;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Objects;
@@ -143,7 +144,9 @@ public final class ShellWindow {
         body.setMinHeight(0);
         VBox.setVgrow(body, Priority.ALWAYS);
         scene.setRoot(new VBox(banner, body));
-        scene.getRoot().getStyleClass().add("covered");
+        scene.getRoot().getStyleClass().add("unpainted");
+        drawn.follow(
+                shell.look().palette(), palette -> scene.setFill(palette.colour(Swatch.CANVAS)));
         drawn.follow(
                 shell.clusters().open(),
                 open ->

@@ -76,7 +76,7 @@ public record FailureImpact(
     public static FailureImpact of(ClusterImage image, Collection<String> failing) {
         var members = new HashSet<>(failing);
         var there = image.instances().stream().filter(one -> members.contains(one.location()));
-        return of(image, members, there.toList());
+        return of(image, Quorum.of(image), members, there.toList());
     }
 
     /// Predicts the effects of losing each failure domain, by its name.
@@ -92,16 +92,20 @@ public record FailureImpact(
                 image.instances().stream()
                         .filter(one -> domainOf.containsKey(one.location()))
                         .collect(Collectors.groupingBy(one -> domainOf.get(one.location())));
+        var quorum = Quorum.of(image);
         var impacts = new HashMap<String, FailureImpact>();
         domains.forEach((domain, members) ->
-                impacts.put(domain, of(image, members, instances.getOrDefault(domain, List.of()))));
+                impacts.put(
+                        domain,
+                        of(image, quorum, members, instances.getOrDefault(domain, List.of()))));
         return impacts;
     }
 
     /// Predicts the effects of losing the given members.
     ///
     /// @param there the instances on the failing members
-    private static FailureImpact of(ClusterImage image, Set<String> members, List<Instance> there) {
+    private static FailureImpact of(
+            ClusterImage image, Quorum before, Set<String> members, List<Instance> there) {
         int votes =
                 (int)
                         image.members().stream()
@@ -109,7 +113,6 @@ public record FailureImpact(
                                 .filter(member -> member.member().isVoter())
                                 .filter(member -> !member.isSilent())
                                 .count();
-        var before = Quorum.of(image);
         var up =
                 there.stream()
                         .filter(one -> one.statusCode() != StatusCode.STOPPED)
