@@ -10,9 +10,20 @@ import tools.jackson.databind.node.ObjectNode;
 /// holds the unencoded segments below `/1.0`; the project is empty for a cluster-wide collection.
 public final class CollectionCalls {
     private final Calls calls;
+    private final String member;
 
     CollectionCalls(Calls calls) {
+        this(calls, "");
+    }
+
+    private CollectionCalls(Calls calls, String member) {
         this.calls = calls;
+        this.member = member;
+    }
+
+    /// Returns the calls for the entries of one member; an empty name targets none.
+    public CollectionCalls at(String target) {
+        return new CollectionCalls(calls, target);
     }
 
     /// Lists a collection, and sets each entry's `project`, which not every server reports.
@@ -61,8 +72,9 @@ public final class CollectionCalls {
         calls.changeOnHosts(request("DELETE", path, project));
     }
 
-    private static ApiRequest request(String method, List<String> path, String project) {
+    private ApiRequest request(String method, List<String> path, String project) {
         return ApiRequest.of(method, path.getFirst(), path.stream().skip(1).toArray(String[]::new))
-                .query("project", project);
+                .query("project", project)
+                .query("target", member);
     }
 }

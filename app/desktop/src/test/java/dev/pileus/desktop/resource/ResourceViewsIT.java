@@ -92,12 +92,12 @@ class ResourceViewsIT {
     }
 
     @Test
-    void everyKindHasOneView() {
+    void everyKindThatIsNotNestedHasOneView() {
         assertThat(ResourceViews.ALL)
                 .<Object>map(ResourceView::kind)
                 .containsExactlyInAnyOrderElementsOf(
                         ResourceKinds.ALL.stream()
-                                .filter(kind -> !kind.descriptor().id().equals("sample"))
+                                .filter(kind -> !kind.descriptor().collection().contains("*"))
                                 .toList());
     }
 

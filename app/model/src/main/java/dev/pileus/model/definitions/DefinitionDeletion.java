@@ -5,6 +5,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.internal.ResourceDeletion;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.resource.internal.EntityKind;
+import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -58,7 +59,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     }
 
     private ResourceDeletion plan() {
-        return new ResourceDeletion(Map.copyOf(users), commands, List.of(), List.of());
+        return new ResourceDeletion(Map.copyOf(users), commands, KindReview.NONE, List.of());
     }
 
     @Override

@@ -6,21 +6,20 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.resource.internal.CollectionKind;
+import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 
 /// Creates resources of [CollectionKind]s.
-public record ResourceCreation(List<Item> items, StockCommands commands, List<Remark> obstacles)
+public record ResourceCreation(List<Item> items, StockCommands commands, KindReview review)
         implements StepPlan {
     public ResourceCreation {
         items = List.copyOf(items);
-        obstacles = List.copyOf(obstacles);
     }
 
     /// One resource to create, with its writable part.
@@ -49,7 +48,23 @@ public record ResourceCreation(List<Item> items, StockCommands commands, List<Re
         return new ResourceCreation(
                 List.of(new Item(subject, content)),
                 commands,
-                obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
+                obstacle.map(KindReview::refusal)
+                        .orElseGet(() -> KindReview.of(subject, Optional.of(content), image)));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return review.obstacles();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return review.cautions();
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        return review.effects();
     }
 
     @Override

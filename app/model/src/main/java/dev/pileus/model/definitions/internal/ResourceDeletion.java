@@ -5,6 +5,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
@@ -22,17 +23,17 @@ import java.util.stream.Stream;
 /// Deletes resources of the registered kinds. Servers refuse to delete those in use.
 ///
 /// @param users for each resource, the number of objects that use it
-/// @param unread the obstacles of resources whose users are not known
+/// @param review also has an obstacle for each resource whose users are not known
 /// @param restorable what the undo creates; empty if there is no undo
 public record ResourceDeletion(
         Map<Subject, Integer> users,
         StockCommands commands,
-        List<Remark> unread,
+        KindReview review,
         List<ResourceCreation.Item> restorable)
         implements StepPlan {
     public ResourceDeletion {
         users = Map.copyOf(users);
-        unread = List.copyOf(unread);
+
         restorable = List.copyOf(restorable);
     }
 
@@ -48,12 +49,15 @@ public record ResourceDeletion(
         (left.isEmpty() ? subjects.stream() : left.stream().map(ResourceCreation.Item::subject))
                 .forEach(one ->
                         users.put(one, countUsers(ResourceKinds.collectionOf(one), one, image)));
-        var unread =
+        var review =
                 subjects.stream()
-                        .filter(one -> ResourceKinds.collectionOf(one).doubt(image).isPresent())
-                        .map(one -> Remark.danger("definitions.delete.unread", one.name()))
-                        .toList();
-        return new ResourceDeletion(users, commands, unread, left);
+                        .map(one ->
+                                ResourceKinds.collectionOf(one).doubt(image).isPresent()
+                                        ? KindReview.refusal(
+                                                Phrase.of("definitions.delete.unread", one.name()))
+                                        : KindReview.of(one, Optional.empty(), image))
+                        .reduce(KindReview.NONE, KindReview::and);
+        return new ResourceDeletion(users, commands, review, left);
     }
 
     private static <T> Optional<ResourceCreation.Item> item(
@@ -69,6 +73,11 @@ public record ResourceDeletion(
 
     private Stream<Subject> subjects() {
         return users.keySet().stream().sorted(Comparator.comparing(Subject::name));
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return review.cautions();
     }
 
     @Override
@@ -104,7 +113,7 @@ public record ResourceDeletion(
     @Override
     public List<Remark> obstacles() {
         return Stream.concat(
-                        unread.stream(),
+                        review.obstacles().stream(),
                         subjects().flatMap(this::obstacle).map(why -> new Remark(Tone.DANGER, why)))
                 .toList();
     }
@@ -126,7 +135,19 @@ public record ResourceDeletion(
                 : Optional.of(
                         new FollowUp(
                                 FollowUp.UNDO,
-                                new ResourceCreation(restorable, commands, List.of())));
+                                image ->
+                                        new ResourceCreation(
+                                                restorable,
+                                                commands,
+                                                restorable.stream()
+                                                        .map(one ->
+                                                                KindReview.of(
+                                                                        one.subject(),
+                                                                        Optional.of(one.content()),
+                                                                        image))
+                                                        .reduce(
+                                                                KindReview.NONE,
+                                                                KindReview::and))));
     }
 
     @Override

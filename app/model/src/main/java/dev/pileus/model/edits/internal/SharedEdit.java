@@ -12,6 +12,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.resource.internal.Editable;
 import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param doubts why the list of users may be incomplete
 public record SharedEdit(
-        SharedWrite<?, ?, ?> write, List<User> users, List<Phrase> doubts, List<Remark> obstacles)
+        SharedWrite<?, ?, ?> write, List<User> users, List<Phrase> doubts, KindReview review)
         implements StepPlan {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
     private static final int NAMED = 6;
@@ -50,7 +51,6 @@ public record SharedEdit(
     public SharedEdit {
         users = List.copyOf(users);
         doubts = List.copyOf(doubts);
-        obstacles = List.copyOf(obstacles);
     }
 
     /// An instance that uses the resource.
@@ -154,7 +154,16 @@ public record SharedEdit(
                 write,
                 users,
                 doubts.stream().map(one -> describe(one, image)).toList(),
-                obstacle.map(why -> new Remark(Tone.DANGER, why)).stream().toList());
+                obstacle.map(KindReview::refusal).orElseGet(() -> review(write, image)));
+    }
+
+    private static <S extends Subject, T, U extends Record> KindReview review(
+            SharedWrite<S, T, U> write, ClusterImage image) {
+        var kind = write.kind();
+        var after =
+                kind.find(write.subject(), image)
+                        .map(listed -> kind.fromFields(kind.fields(listed).with(write.changes())));
+        return kind.review(write.subject(), after, image);
     }
 
     /// Names the list itself if the part under which its doubt is filed has been read.
@@ -174,6 +183,16 @@ public record SharedEdit(
 
     public boolean isUndo() {
         return write.base().isEmpty();
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return review.obstacles();
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        return review.effects();
     }
 
     @Override
@@ -275,7 +294,7 @@ public record SharedEdit(
                                     .computeIfAbsent(impact, _ -> new ArrayList<>())
                                     .add(user.instance().title()));
         }
-        var cautions = new ArrayList<Remark>();
+        var cautions = new ArrayList<>(review.cautions());
         disrupted.forEach((impact, names) ->
                 cautions.add(
                         new Remark(

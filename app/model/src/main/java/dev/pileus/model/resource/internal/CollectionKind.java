@@ -43,6 +43,11 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
                         .listByProject(path, descriptor().feature(), type(), this::subject);
     }
 
+    /// Reads the resources of all projects. A nested kind takes their parents from the image.
+    default List<T> list(ServerApi server, ClusterImage image) {
+        return list(server);
+    }
+
     default void create(ServerApi server, S subject, U content) {
         var path = path(subject);
         ObjectNode entry = Json.mapper().valueToTree(content);

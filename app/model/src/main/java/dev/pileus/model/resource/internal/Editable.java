@@ -33,6 +33,13 @@ public interface Editable<S extends Subject, T, U extends Record> {
     /// Returns why the list of [#users] may be incomplete.
     List<Doubt> doubts(S subject, ClusterImage image);
 
+    /// Returns what else the plan for a change must say.
+    ///
+    /// @param after empty for a deletion
+    default KindReview review(S subject, Optional<U> after, ClusterImage image) {
+        return KindReview.NONE;
+    }
+
     default SharedConfig fields(T resource) {
         return toFields(writable(resource));
     }

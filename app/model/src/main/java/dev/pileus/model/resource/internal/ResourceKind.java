@@ -98,6 +98,11 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
         return false;
     }
 
+    /// Returns the resource under which one is nested. Any change of it is an edit of that parent.
+    default Optional<Subject> parent(Subject subject) {
+        return Optional.empty();
+    }
+
     default boolean isClusterWide() {
         return descriptor().feature().isEmpty();
     }

@@ -81,7 +81,8 @@ public record ResourceLists(Map<CollectionKind<?, ?, ?>, Listed> lists) {
             var last = of(image, kind).resources();
             try {
                 return new Listed(
-                        image.isCurrent(part) ? kind.list(api) : last, Doubt.about(image, part));
+                        image.isCurrent(part) ? kind.list(api, image) : last,
+                        Doubt.about(image, part));
             } catch (ClientException failure) {
                 return new Listed(
                         last,

@@ -37,6 +37,10 @@ record RequiredEntitlement(
         if (right == Right.ADMINISTER) {
             return Optional.of(SERVER);
         }
+        var parent = ResourceKinds.of(subject).flatMap(kind -> kind.parent(subject));
+        if (parent.isPresent()) {
+            return of(Right.EDIT, parent.get());
+        }
         return switch (subject) {
             case Entity.Member _, Entity.ExpectedMember _, Entity.Group _, Entity.Warning _ ->
                     Optional.of(SERVER);
