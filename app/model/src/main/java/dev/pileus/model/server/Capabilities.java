@@ -191,6 +191,14 @@ public final class Capabilities {
         return server.has("network_acl_stateless");
     }
 
+    public boolean checksBackendHealth() {
+        return server.has("network_load_balancer_health_check");
+    }
+
+    public boolean tellsBackendHealth() {
+        return server.has("network_load_balancer_state");
+    }
+
     public boolean attachesAclsToBridges() {
         return server.has("network_bridge_acl");
     }

@@ -90,7 +90,7 @@ record AclFilter(
                         .isEmpty();
     }
 
-    private Stream<AclRule> permits() {
+    Stream<AclRule> permits() {
         return unread.isEmpty()
                 ? Stream.concat(rules.stream(), Stream.of(fallback)).filter(AclRule::allowsReplies)
                 : Stream.empty();

@@ -163,7 +163,7 @@ public record AclRule(
                 .findFirst();
     }
 
-    boolean isActive() {
+    public boolean isActive() {
         return !state.equals("disabled");
     }
 

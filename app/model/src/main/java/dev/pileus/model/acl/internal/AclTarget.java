@@ -83,6 +83,14 @@ public record AclTarget(Entity owner, String nic) {
                 .toList();
     }
 
+    /// Returns whether ACLs can be attached to a network.
+    public static boolean takesAcls(Network network, ClusterImage image) {
+        return NetworkAclKind.INSTANCE.isSupported(image)
+                && (network.type().equals("ovn")
+                        || (network.type().equals("bridge")
+                                && image.capabilities().attachesAclsToBridges()));
+    }
+
     private boolean takesAcls(Map<String, String> keys, AclTopology topology, Capabilities server) {
         var network =
                 topology.network(

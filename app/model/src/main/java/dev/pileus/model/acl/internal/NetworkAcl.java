@@ -84,7 +84,7 @@ public record NetworkAcl(
     }
 
     /// Returns the names of the ACLs in the keys of a network or NIC.
-    static List<String> attached(Map<String, String> keys) {
+    public static List<String> attached(Map<String, String> keys) {
         return AclRule.items(keys.getOrDefault(KEY, ""));
     }
 }

@@ -47,6 +47,10 @@ record TrafficSet(List<List<RangeSet>> blocks) {
         return blocks.isEmpty();
     }
 
+    RangeSet destinationPorts() {
+        return blocks.stream().map(List::getLast).reduce(RangeSet.NONE, RangeSet::union);
+    }
+
     TrafficSet intersection(TrafficSet other) {
         return new TrafficSet(
                 blocks.stream()
