@@ -1,9 +1,11 @@
 package dev.pileus.desktop;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -154,6 +157,26 @@ public abstract class TestWindow implements AutoCloseable {
             stage.setHeight(height);
         });
         await().until(() -> FxThread.ask(() -> scene().getHeight() == height));
+    }
+
+    /// Fails if a text of one part of the window is cut, at 1100x700 or at 1440x900.
+    public final void assertNothingCut(String selector) {
+        assertThat(cutTexts(selector)).as("cut texts").isEmpty();
+    }
+
+    /// Returns the texts of one part of the window that are cut at 1100x700 or at 1440x900, and
+    /// restores the window's size.
+    public final List<String> cutTexts(String selector) {
+        var before = FxThread.ask(() -> new Dimension2D(scene().getWidth(), scene().getHeight()));
+        var cut = new ArrayList<String>();
+        for (var size : List.of(new Dimension2D(1100, 700), new Dimension2D(1440, 900))) {
+            resize(size.getWidth(), size.getHeight());
+            Desktop.settle();
+            FxThread.ask(() -> CutTexts.in(node(selector)))
+                    .forEach(text -> cut.add("at %.0f, %s".formatted(size.getWidth(), text)));
+        }
+        resize(before.getWidth(), before.getHeight());
+        return cut;
     }
 
     /// Whether the open dialog, and each of its rows, lies within the window.

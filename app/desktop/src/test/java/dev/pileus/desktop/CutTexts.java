@@ -1,0 +1,68 @@
+package dev.pileus.desktop;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TabPane;
+import javafx.scene.control.TableView;
+
+/// Finds the texts of a scene that cannot be read in full: those that end in an ellipsis, and those
+/// that reach beyond the side of a table, a scroll pane, a row of tabs or the window.
+final class CutTexts {
+    /// The style classes of free text of any length, which may be shortened if a tooltip has it.
+    private static final Set<String> FREE_TEXT =
+            Set.of("excerpt", "column-message", "column-description");
+
+    private CutTexts() {}
+
+    /// Describes each cut text below a node. FX thread only.
+    static List<String> in(Node root) {
+        return within(root, boundsOf(root)).distinct().toList();
+    }
+
+    private static Stream<String> within(Node node, Bounds frame) {
+        if (!node.isVisible() || !(node instanceof Parent parent)) {
+            return Stream.empty();
+        }
+        var inner = clips(node) ? boundsOf(node) : frame;
+        return Stream.concat(
+                node instanceof Labeled label ? fault(label, frame).stream() : Stream.empty(),
+                parent.getChildrenUnmodifiable().stream().flatMap(child -> within(child, inner)));
+    }
+
+    private static boolean clips(Node node) {
+        return node instanceof TableView || node instanceof ScrollPane || node instanceof TabPane;
+    }
+
+    private static Optional<String> fault(Labeled label, Bounds frame) {
+        if (label.getText() == null
+                || label.getText().isBlank()
+                || label.getContentDisplay() == ContentDisplay.GRAPHIC_ONLY) {
+            return Optional.empty();
+        }
+        var name = "“%s” %s".formatted(label.getText(), label.getStyleClass());
+        if (label.isTextTruncated() && !isExcerpt(label)) {
+            return Optional.of("shortened: " + name);
+        }
+        var bounds = boundsOf(label);
+        return bounds.getMinX() < frame.getMinX() - 1 || bounds.getMaxX() > frame.getMaxX() + 1
+                ? Optional.of("beyond the edge: " + name)
+                : Optional.empty();
+    }
+
+    private static boolean isExcerpt(Labeled label) {
+        return label.getTooltip() != null
+                && label.getStyleClass().stream().anyMatch(FREE_TEXT::contains);
+    }
+
+    private static Bounds boundsOf(Node node) {
+        return node.localToScene(node.getLayoutBounds());
+    }
+}
