@@ -87,25 +87,73 @@ public final class PublicCatalog {
                             "requirements", product.needs(),
                             "versions", all));
         }
-        var streams = Files.createDirectories(tree.resolve("streams/v1"));
+        write(tree, "images", "images.json", products);
+    }
+
+    /// Adds a catalog below `releases/` in the layout of Ubuntu's server, whose metadata is listed
+    /// for LXD only. Its one product has the aliases `24.04`, `n` and `noble`.
+    public void addUbuntu() throws IOException {
+        var releases = new PublicCatalog(tree.resolve("releases"));
+        releases.date = date;
+        var items = releases.build(new Product("ubuntu", "default", HOST, Map.of()));
+        items.remove("incus.tar.xz");
+        var product =
+                Map.of(
+                        "aliases",
+                        "24.04,default,lts,n,noble",
+                        "arch",
+                        HOST,
+                        "os",
+                        "ubuntu",
+                        "release",
+                        "noble",
+                        "release_codename",
+                        "Noble Numbat",
+                        "release_title",
+                        "24.04 LTS",
+                        "supported",
+                        true,
+                        "version",
+                        "24.04",
+                        "versions",
+                        Map.of(String.valueOf(date), Map.of("label", "release", "items", items)));
+        var id = "com.ubuntu.cloud:released:download";
+        write(
+                releases.tree,
+                id,
+                id + ".json",
+                Map.of("com.ubuntu.cloud:server:24.04:" + HOST, product));
+    }
+
+    private static void write(Path root, String id, String file, Map<String, Object> products)
+            throws IOException {
+        var streams = Files.createDirectories(root.resolve("streams/v1"));
         Json.mapper()
                 .writeValue(
-                        streams.resolve("images.json"),
+                        streams.resolve(file),
                         Map.of(
-                                "content_id", "images",
-                                "datatype", "image-downloads",
-                                "format", "products:1.0",
-                                "products", products));
+                                "content_id",
+                                id,
+                                "datatype",
+                                "image-downloads",
+                                "format",
+                                "products:1.0",
+                                "products",
+                                products));
         var entry =
                 Map.of(
-                        "datatype", "image-downloads",
-                        "format", "products:1.0",
-                        "path", "streams/v1/images.json",
-                        "products", products.keySet());
+                        "datatype",
+                        "image-downloads",
+                        "format",
+                        "products:1.0",
+                        "path",
+                        "streams/v1/" + file,
+                        "products",
+                        products.keySet());
         Json.mapper()
                 .writeValue(
                         streams.resolve("index.json"),
-                        Map.of("format", "index:1.0", "index", Map.of("images", entry)));
+                        Map.of("format", "index:1.0", "index", Map.of(id, entry)));
     }
 
     /// Writes the image files of a product's new version, and returns their simplestreams `items`

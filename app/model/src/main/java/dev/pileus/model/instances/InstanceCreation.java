@@ -6,7 +6,9 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.images.internal.ImageRemotes;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -63,7 +65,7 @@ public record InstanceCreation(
         var name = wanted.name().isEmpty() ? "NAME" : wanted.name();
         var original = wanted.source().source();
         if (original.isEmpty()) {
-            return launch(name);
+            return ImageRemotes.command(wanted.source(), commands, image -> launch(image, name));
         }
         var copy =
                 commands.command("copy")
@@ -74,16 +76,9 @@ public record InstanceCreation(
         return starts ? copy + " && " + commands.of("start", name, project) : copy;
     }
 
-    private String launch(String name) {
-        var source = wanted.source();
-        var image = source.alias().isEmpty() ? source.fingerprint() : source.alias();
+    private String launch(String image, String name) {
         var command =
-                commands.command(starts ? "launch" : "init")
-                        .arguments(
-                                source.server().isEmpty()
-                                        ? commands.named(image)
-                                        : "images:" + image,
-                                commands.named(name));
+                commands.command(starts ? "launch" : "init").arguments(image, commands.named(name));
         var profiles = wanted.profiles();
         if (profiles != null) {
             profiles.forEach(profile -> command.flag("-p", profile));

@@ -7,6 +7,7 @@ import dev.pileus.api.Product;
 import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
 import dev.pileus.api.StoragePool;
+import dev.pileus.client.images.internal.CatalogEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -161,6 +162,32 @@ public final class Capabilities {
         return server.product() == Product.LXD
                 ? "https://images.lxd.canonical.com"
                 : "https://images.linuxcontainers.org";
+    }
+
+    /// Returns whether the server finds an entry in a simplestreams catalog.
+    public boolean readsCatalogFormat(CatalogEntry.Format format) {
+        return switch (format) {
+            case INCUS -> server.product() != Product.LXD;
+            case LXD -> server.product() != Product.INCUS;
+            case ANY -> true;
+        };
+    }
+
+    public boolean rebuildsInstances() {
+        return server.has("instances_rebuild");
+    }
+
+    /// Returns whether a rebuild keeps snapshots. Other servers refuse an instance that has any.
+    public boolean rebuildsWithSnapshots() {
+        return isOurEngine();
+    }
+
+    public boolean movesBetweenPools() {
+        return server.has("instance_pool_move");
+    }
+
+    public boolean movesBetweenProjects() {
+        return server.has("instance_project_move");
     }
 
     /// Returns whether one request lists a collection of all projects, which LXD 5.0 cannot.

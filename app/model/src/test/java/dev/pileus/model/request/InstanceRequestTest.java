@@ -81,7 +81,9 @@ class InstanceRequestTest {
                                         false),
                                 LXD)
                         .steps("web (shop) | Create")
-                        .commands("lxc init images:debian/13 web --no-profiles --vm --project shop")
+                        .commands(
+                                "lxc remote add images.example https://images.example --protocol=simplestreams",
+                                "lxc init images.example:debian/13 web --no-profiles --vm --project shop")
                         .result("Created web (shop)."),
                 planning(
                                 new InstanceRequest.Create(

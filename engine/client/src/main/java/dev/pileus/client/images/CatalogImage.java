@@ -1,5 +1,6 @@
 package dev.pileus.client.images;
 
+import dev.pileus.client.images.internal.CatalogEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ record CatalogImage(
         String label,
         String type,
         boolean isContainer,
+        CatalogEntry.Format format,
         List<File> files) {
     private static final List<String> METADATA = List.of("incus.tar.xz", "lxd.tar.xz");
     private static final List<String> UNIFIED =
@@ -35,6 +37,10 @@ record CatalogImage(
 
     CatalogImage {
         files = List.copyOf(files);
+    }
+
+    long size() {
+        return files.stream().mapToLong(File::size).sum();
     }
 
     /// A file of an image on a simplestreams server.
@@ -93,7 +99,13 @@ record CatalogImage(
                                 .filter(value -> !value.isEmpty())
                                 .findFirst()
                                 .orElse("");
-                add(fingerprint, type, !DISKS.contains(type), File.of(metadata), File.of(root));
+                add(
+                        name,
+                        fingerprint,
+                        type,
+                        !DISKS.contains(type),
+                        File.of(metadata),
+                        File.of(root));
             }
         }
 
@@ -102,6 +114,7 @@ record CatalogImage(
                 var item = items.getOrDefault(name, Map.of());
                 var file = File.of(item);
                 add(
+                        name,
                         file.sha256(),
                         "tar.gz",
                         !"virtual-machine".equals(item.get("combined_type")),
@@ -109,11 +122,26 @@ record CatalogImage(
             }
         }
 
-        private void add(String fingerprint, String type, boolean isContainer, File... files) {
+        private void add(
+                String metadataType,
+                String fingerprint,
+                String type,
+                boolean isContainer,
+                File... files) {
             if (!fingerprint.isEmpty()) {
+                var format =
+                        metadataType.startsWith("lxd")
+                                ? CatalogEntry.Format.LXD
+                                : CatalogEntry.Format.INCUS;
                 images.add(
                         new CatalogImage(
-                                fingerprint, serial, label, type, isContainer, List.of(files)));
+                                fingerprint,
+                                serial,
+                                label,
+                                type,
+                                isContainer,
+                                format,
+                                List.of(files)));
             }
         }
     }

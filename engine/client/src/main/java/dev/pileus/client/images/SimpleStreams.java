@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
@@ -45,19 +46,30 @@ record SimpleStreams(
             throws IOException {
         var name = source.alias().isEmpty() ? source.fingerprint() : source.alias();
         var search = new ImageSearch(source.server(), name, architectures);
+        readProducts(downloads, name, search::add);
+        var match = search.result();
+        return new SimpleStreams(
+                downloads, match.image(), match.properties(), match.isFoundByAlias());
+    }
+
+    /// Passes each product of all catalogs of a server to a consumer.
+    ///
+    /// @param prefix of the fingerprints that products are to keep; empty for none
+    static void readProducts(
+            ImageDownloads downloads,
+            String prefix,
+            Consumer<SimpleStreamsCatalog.Product> products)
+            throws IOException {
         for (var path : catalogs(downloads)) {
             var url = downloads.at(path).build();
             try (var response = downloads.get(url)) {
-                SimpleStreamsCatalog.read(response.body().byteStream(), name, search::add);
+                SimpleStreamsCatalog.read(response.body().byteStream(), prefix, products);
             } catch (JacksonIOException e) {
                 throw new IOException("Cannot read %s: %s".formatted(url, e.getCause()), e);
             } catch (JacksonException e) {
                 throw ImageDownloads.malformed(url, e);
             }
         }
-        var match = search.result();
-        return new SimpleStreams(
-                downloads, match.image(), match.properties(), match.isFoundByAlias());
     }
 
     /// Returns the paths of the catalogs that list downloads.
@@ -95,7 +107,7 @@ record SimpleStreams(
 
     @Override
     public long size() {
-        return image.files().stream().mapToLong(CatalogImage.File::size).sum();
+        return image.size();
     }
 
     @Override

@@ -1,18 +1,23 @@
 package dev.pileus.client.images;
 
 import dev.pileus.base.internal.Retry;
+import dev.pileus.client.images.internal.CatalogEntry;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -97,14 +102,39 @@ final class SimpleStreamsCatalog {
     }
 
     /// A simplestreams product: one release, variant and architecture of an operating system. Keeps
-    /// only the images that a search can return: the newest container image and the fingerprint
-    /// matches.
+    /// only the newest images and the fingerprint matches.
     static final class Product {
         private final Fields fields = new Fields();
         private final Fields requirements = new Fields();
         private final Map<String, CatalogImage> matches = new LinkedHashMap<>();
+        private final Map<Kind, CatalogImage> newestByKind = new LinkedHashMap<>();
         private @Nullable CatalogImage newest;
         private boolean hasVirtualMachines;
+
+        private record Kind(boolean isContainer, CatalogEntry.Format format) {}
+
+        /// Returns the newest image of each instance type and format.
+        Stream<CatalogEntry> entries() {
+            var aliases =
+                    Stream.of(fields.get("aliases").split(",", -1))
+                            .filter(alias -> !alias.isEmpty())
+                            .toList();
+            var title =
+                    Stream.of("os", "release_title", "release_codename", "variant")
+                            .map(fields::get)
+                            .filter(word -> !word.isEmpty() && !word.equals("default"))
+                            .collect(Collectors.joining(" "));
+            return newestByKind.values().stream()
+                    .map(image ->
+                            new CatalogEntry(
+                                    aliases.isEmpty() ? List.of(image.fingerprint()) : aliases,
+                                    title,
+                                    architecture(),
+                                    image.isContainer(),
+                                    image.serial(),
+                                    image.size(),
+                                    image.format()));
+        }
 
         /// Returns the catalog's name for the architecture, such as `amd64`.
         String architecture() {
@@ -158,6 +188,10 @@ final class SimpleStreamsCatalog {
         }
 
         private void add(CatalogImage image, String prefix) {
+            newestByKind.merge(
+                    new Kind(image.isContainer(), image.format()),
+                    image,
+                    BinaryOperator.maxBy(Comparator.comparing(CatalogImage::serial)));
             if (!image.isContainer()) {
                 hasVirtualMachines = true;
             } else if (newest == null || image.serial().compareTo(newest.serial()) > 0) {

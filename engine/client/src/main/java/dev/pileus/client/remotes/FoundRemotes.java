@@ -1,5 +1,6 @@
 package dev.pileus.client.remotes;
 
+import dev.pileus.client.remotes.internal.ImageRemote;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,14 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
         return new FoundRemotes(
                 found.stream().flatMap(part -> part.remotes().stream()).toList(),
                 found.stream().flatMap(part -> part.problems().stream()).toList());
+    }
+
+    /// Returns the public image servers in the configuration of both clients, those of `incus`
+    /// first. Blocks on file I/O, and skips files that cannot be read.
+    public static List<ImageRemote> imageRemotesIn(ClientEnvironment surroundings) {
+        return Stream.of(StockClient.values())
+                .flatMap(client -> new RemoteFinder(client, surroundings).findImageRemotes())
+                .toList();
     }
 
     /// Returns the remote with this name, preferring that of `incus` if there are several.

@@ -4,6 +4,7 @@ import dev.pileus.base.internal.FileNames;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.client.remotes.Remote.Authentication;
+import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
@@ -41,17 +42,50 @@ final class RemoteFinder {
         this.locations = new Locations(client, surroundings);
     }
 
+    private List<ConfigFile> files() {
+        return Stream.concat(
+                        locations.userDirectories().stream(),
+                        locations.globalDirectories().stream())
+                .map(dir -> ConfigFile.read(dir.resolve("config.yml"), problems::add))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    Stream<ImageRemote> findImageRemotes() {
+        return files().stream()
+                .flatMap(file ->
+                        file.remotes().entrySet().stream()
+                                .flatMap(remote ->
+                                        imageRemote(file, remote.getKey(), remote.getValue())
+                                                .stream()));
+    }
+
+    /// Leaves out OCI registries, and addresses with a password, which plans would show.
+    private Optional<ImageRemote> imageRemote(
+            ConfigFile file, String name, Map<String, String> keys) {
+        var protocol = keys.getOrDefault("protocol", "");
+        var url = keys.getOrDefault("addr", "").split(",", -1)[0].strip();
+        boolean streams = protocol.equals(ImageRemote.SIMPLESTREAMS);
+        if (isServer(keys)
+                || !(streams || PROTOCOLS.contains(protocol))
+                || !url.matches("https://[^@]+")) {
+            return Optional.empty();
+        }
+        var pin =
+                new RemoteCertificates(client, file.directory(), locations.userDirectories())
+                        .pin(name, problems::add)
+                        .map(certificate -> PemCertificates.text(List.of(certificate)));
+        return Optional.of(
+                new ImageRemote(
+                        name,
+                        url,
+                        streams ? protocol : "lxd",
+                        pin.orElse(""),
+                        streams ? "" : keys.getOrDefault("project", "")));
+    }
+
     FoundRemotes find() {
-        var directories =
-                Stream.concat(
-                                locations.userDirectories().stream(),
-                                locations.globalDirectories().stream())
-                        .toList();
-        var files =
-                directories.stream()
-                        .map(dir -> ConfigFile.read(dir.resolve("config.yml"), problems::add))
-                        .flatMap(Optional::stream)
-                        .toList();
+        var files = files();
         var defaultRemote = defaultRemote(files);
         for (var file : files) {
             file.remotes().forEach((name, keys) -> add(file, name, keys, defaultRemote));
