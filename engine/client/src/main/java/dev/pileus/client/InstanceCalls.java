@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceExec;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
+import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.InstanceUpdate;
@@ -167,6 +168,31 @@ public final class InstanceCalls {
     public Accepted move(String project, String name, String target, boolean live) {
         var content = Map.of("name", name, "migration", true, "live", live);
         var request = instance("POST", project, name).query("target", target).body(content);
+        return calls.send(request).accepted();
+    }
+
+    /// Moves a stopped instance and its snapshots to another pool; needs `instance_pool_move`.
+    public Accepted moveToPool(String project, String name, String pool) {
+        return moveTo(project, name, "pool", pool);
+    }
+
+    /// Moves a stopped instance and its snapshots to another project; needs
+    /// `instance_project_move`.
+    public Accepted moveToProject(String project, String name, String target) {
+        return moveTo(project, name, "project", target);
+    }
+
+    private Accepted moveTo(String project, String name, String field, String target) {
+        var content = Map.of("name", name, "migration", true, "live", false, field, target);
+        return calls.send(instance("POST", project, name).body(content)).accepted();
+    }
+
+    /// Replaces the root disk of a stopped instance with an image; needs `instances_rebuild`.
+    public Accepted rebuild(String project, String name, InstanceSource source) {
+        var request =
+                ApiRequest.of("POST", "instances", name, "rebuild")
+                        .query("project", project)
+                        .body(Map.of("source", source));
         return calls.send(request).accepted();
     }
 

@@ -8,7 +8,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class PlanFormat {
             String title,
             Instant savedAt,
             PlannedCluster cluster,
-            ResourceRequest request,
+            InternalRequest request,
             List<PlanFile.Consequence> consequences)
             implements SavedPlan {}
 

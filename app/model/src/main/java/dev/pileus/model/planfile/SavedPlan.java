@@ -4,7 +4,7 @@ import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -44,7 +44,7 @@ public interface SavedPlan {
         var consequences = Consequences.of(request, image, context, messages);
         return switch (request) {
             case ChangeRequest change -> new PlanFile(title, now, cluster, change, consequences);
-            case ResourceRequest change ->
+            case InternalRequest change ->
                     new PlanFormat.Version2(title, now, cluster, change, consequences);
             default -> throw new IllegalArgumentException("No format for " + request.getClass());
         };

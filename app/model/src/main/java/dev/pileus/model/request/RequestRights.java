@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
@@ -52,6 +53,7 @@ final class RequestRights {
             case ConfigChange _, ResourceRequest.Edit _, AccessRequest.RestrictClient _ ->
                     Right.EDIT;
             case InstanceRequest.ChangePower _ -> Right.POWER;
+            case CopyRequest.Publish _, CopyRequest.FromSnapshot _ -> Right.NONE;
             case ArchiveRequest.Export _ -> Right.BACKUPS;
             case ImageChange.AddAlias _ -> Right.ADD_ALIAS;
             case ImageChange.RemoveAlias _ -> Right.REMOVE_ALIAS;
@@ -69,12 +71,44 @@ final class RequestRights {
             // A virtual machine may migrate live.
             case InstanceRequest.Move _ ->
                     ofStopping(request, one -> one.isUp() && !one.isVirtualMachine(), image);
+            case CopyRequest copy -> ofCopy(copy, image);
             case VolumeRequest.Attach attach ->
                     Right.EDIT.refusal(entity(attach.instance()), image);
             case VolumeRequest.Detach detach ->
                     Right.EDIT.refusal(entity(detach.instance()), image);
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Remark> ofCopy(CopyRequest request, ClusterImage image) {
+        var project = request.instance().project();
+        var stopping = ofStopping(request, Instance::isUp, image);
+        return switch (request) {
+            case CopyRequest.Publish(_, var publication) ->
+                    Right.CREATE
+                            .refusal(
+                                    new Entity.Image(
+                                            image.definitions().home(project, "features.images"),
+                                            ""),
+                                    image)
+                            .or(() -> stopping.filter(_ -> publication.snapshot().isEmpty()));
+            case CopyRequest.FromSnapshot(_, var copy, var starts) ->
+                    ofCreating(new InstanceKey(project, copy.name()), starts, image);
+            case CopyRequest.ToProject(var instance, var move) ->
+                    ofCreating(
+                                    new InstanceKey(move.project(), instance.name()),
+                                    image.instance(instance).filter(Instance::isUp).isPresent(),
+                                    image)
+                            .or(() -> stopping);
+            case CopyRequest.Rebuild _, CopyRequest.ToPool _ -> stopping;
+        };
+    }
+
+    private static Optional<Remark> ofCreating(
+            InstanceKey instance, boolean starts, ClusterImage image) {
+        return Right.CREATE
+                .refusal(entity(instance), image)
+                .or(() -> Right.POWER.refusal(entity(instance), image).filter(_ -> starts));
     }
 
     private static Optional<Remark> ofStopping(

@@ -53,6 +53,14 @@ final class SampleImages {
             List<ClusterGroup> groups,
             List<StoragePool> pools,
             List<Project> projects) {
+        return with(
+                image,
+                groups,
+                new ClusterDefinitions(pools, List.of(), List.of(), Map.of(), List.of(), projects));
+    }
+
+    static ClusterImage with(
+            ClusterImage image, List<ClusterGroup> groups, ClusterDefinitions definitions) {
         return new ClusterImage(
                 image.takenAt(),
                 image.link(),
@@ -65,6 +73,6 @@ final class SampleImages {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                new ClusterDefinitions(pools, List.of(), List.of(), Map.of(), List.of(), projects));
+                definitions);
     }
 }

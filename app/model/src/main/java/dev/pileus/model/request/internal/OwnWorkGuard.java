@@ -1,5 +1,6 @@
 package dev.pileus.model.request.internal;
 
+import dev.pileus.api.Instance;
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
@@ -27,6 +28,7 @@ public final class OwnWorkGuard {
                     first(request.subject().all().stream().map(Subject::name), work);
             case InstanceRequest.Create create when !create.target().isEmpty() ->
                     work.refusal(create.target());
+            case CopyRequest copy -> first(members(copy, image), work);
             case InstanceRequest.Move move ->
                     work.refusal(move.member()).or(() -> first(sources(move, image), work));
             default -> Optional.empty();
@@ -58,6 +60,14 @@ public final class OwnWorkGuard {
                 .flatMap(instance -> image.member(instance.location()).stream())
                 .filter(member -> !member.isSilent())
                 .map(MemberImage::name);
+    }
+
+    private static Stream<String> members(CopyRequest request, ClusterImage image) {
+        var source = image.instance(request.instance()).map(Instance::location).stream();
+        return request instanceof CopyRequest.FromSnapshot(_, var copy, _)
+                        && !copy.target().isEmpty()
+                ? Stream.concat(source, Stream.of(copy.target()))
+                : source;
     }
 
     private static Optional<Remark> first(Stream<String> members, OwnWork work) {

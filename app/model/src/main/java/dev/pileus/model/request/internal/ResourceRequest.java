@@ -16,7 +16,7 @@ import java.util.List;
 
 /// A change of resources of a [CollectionKind]. The constructors refuse any other subject, and
 /// content that is not the kind's writable part.
-public sealed interface ResourceRequest extends Plannable {
+public sealed interface ResourceRequest extends InternalRequest {
     /// Returns the request that deletes a selection of any registered kind.
     static Plannable deletion(Subject selection) {
         return selection instanceof Entity entity

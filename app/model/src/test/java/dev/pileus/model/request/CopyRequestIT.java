@@ -1,0 +1,266 @@
+package dev.pileus.model.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.InstanceSource;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.copies.internal.ImagePublication;
+import dev.pileus.model.copies.internal.MoveLosses;
+import dev.pileus.model.copies.internal.PoolMove;
+import dev.pileus.model.copies.internal.ProjectMove;
+import dev.pileus.model.copies.internal.SnapshotCopy;
+import dev.pileus.model.images.internal.LocalImages;
+import dev.pileus.model.request.internal.CopyRequest;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Peers;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/// Runs the requests through m1 on an instance of m2.
+class CopyRequestIT {
+    private static final InstanceKey WEB = new InstanceKey("default", "web");
+    private static final InstanceKey OLD = new InstanceKey("default", "old");
+
+    private static final MoveLosses NOTHING = new MoveLosses(List.of());
+
+    @Nested
+    @RealIncus
+    class OnIncus {
+        @Test
+        void doWhatTheirPlansSay(IncusCluster cluster) throws Exception {
+            check(cluster);
+        }
+    }
+
+    @Nested
+    @RealLxd
+    class OnLxd {
+        @Test
+        void doWhatTheirPlansSay(LxdCluster cluster) throws Exception {
+            check(cluster);
+        }
+    }
+
+    @Nested
+    @RealPileus
+    class OnPileus {
+        @Test
+        void doWhatTheirPlansSay(PileusCluster cluster) throws Exception {
+            check(cluster);
+        }
+    }
+
+    private static void check(RealCluster cluster) throws Exception {
+        cluster.members()
+                .forEach(one ->
+                        cluster.client("storage", "create", "fast", "dir", "--target", one.name()));
+        cluster.client("storage", "create", "fast", "dir");
+        cluster.client("project", "create", "shop", "-c", "features.images=false");
+        cluster.client(
+                "profile",
+                "set",
+                "default",
+                "security.privileged=true",
+                "user.shop=1",
+                "--project",
+                "shop");
+        cluster.launch("web", "m2", "-c", "user.stage=before");
+        write(cluster, "before");
+        try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
+            OperationWaiter.finish(
+                    console.client,
+                    console.client
+                            .instances()
+                            .snapshot(
+                                    "default",
+                                    "web",
+                                    new InstanceSnapshot.NewSnapshot("s1", false, null)),
+                    LiveRequests.TIMEOUT);
+            write(cluster, "after");
+            cluster.client("config", "set", "web", "user.stage=after");
+            publish(cluster, console);
+            copySnapshot(cluster, console);
+            rebuild(cluster, console);
+            moveToPool(cluster, console);
+            moveToProject(cluster, console);
+        }
+    }
+
+    private static void publish(RealCluster cluster, LiveRequests console) {
+        var started = get(console, WEB).lastUsedAt();
+        var ofSnapshot =
+                plan(
+                        console,
+                        new CopyRequest.Publish(WEB, new ImagePublication("s1", "before", "")));
+        var twice =
+                plan(console, new CopyRequest.Publish(WEB, new ImagePublication("", "before", "")));
+        console.run(ofSnapshot);
+        assertThat(failure(console, twice)).contains("already in use");
+        assertThat(get(console, WEB).lastUsedAt()).isEqualTo(started);
+
+        console.run(
+                plan(
+                        console,
+                        new CopyRequest.Publish(WEB, new ImagePublication("", "after", "Mine"))));
+        assertThat(get(console, WEB).isRunning()).isTrue();
+        assertThat(cluster.client("image", "show", "after"))
+                .contains("description: Mine", "public: false");
+        for (var alias : List.of("before", "after")) {
+            cluster.client("init", alias, alias, "--target", "m2");
+            assertThat(read(cluster, new InstanceKey("default", alias))).isEqualTo(alias);
+        }
+    }
+
+    private static void copySnapshot(RealCluster cluster, LiveRequests console) {
+        var devices =
+                console.client.instances().snapshots("default", "web").getFirst().expandedDevices();
+        Map.of(OLD, "m2", new InstanceKey("default", "far"), "m1")
+                .forEach((key, member) -> {
+                    console.run(
+                            plan(
+                                    console,
+                                    new CopyRequest.FromSnapshot(
+                                            WEB,
+                                            new SnapshotCopy("s1", key.name(), member, devices),
+                                            true)));
+                    var copy = get(console, key);
+                    assertThat(copy.isRunning()).isTrue();
+                    assertThat(copy.location()).isEqualTo(member);
+                    assertThat(copy.setting("user.stage")).isEqualTo("before");
+                    assertThat(copy.setting("volatile.uuid"))
+                            .isNotEqualTo(get(console, WEB).setting("volatile.uuid"));
+                    assertThat(read(cluster, key)).isEqualTo("before");
+                });
+    }
+
+    private static void rebuild(RealCluster cluster, LiveRequests console) {
+        console.awaitImage(image ->
+                new LocalImages(image.definitions(), "default").named("after").isPresent());
+        var after = InstanceSource.image("after");
+        var plan = plan(console, new CopyRequest.Rebuild(OLD, after, List.of()));
+        if (cluster instanceof LxdCluster) {
+            assertThat(failure(console, plan)).contains("instances_rebuild");
+            return;
+        }
+        cluster.client("config", "set", "old", "security.protection.delete=true");
+        assertThat(failure(console, plan)).contains("changed since");
+        cluster.client("config", "unset", "old", "security.protection.delete");
+        console.run(plan);
+        assertThat(read(cluster, OLD)).isEqualTo("after");
+        assertThat(get(console, OLD).setting("user.stage")).isEqualTo("before");
+        assertThat(get(console, OLD).isRunning()).isTrue();
+
+        var withSnapshot = plan(console, new CopyRequest.Rebuild(WEB, after, List.of()));
+        assertThat(console.attempt(withSnapshot).isDone())
+                .isEqualTo(cluster instanceof PileusCluster);
+        if (cluster instanceof IncusCluster) {
+            cluster.client("snapshot", "create", "before");
+            assertThatThrownBy(() -> cluster.client("rebuild", "after", "before"))
+                    .hasMessageContaining("has snapshots");
+        }
+    }
+
+    private static void moveToPool(RealCluster cluster, LiveRequests console) {
+        backUp(cluster);
+        assertThat(
+                        failure(
+                                console,
+                                plan(
+                                        console,
+                                        new CopyRequest.ToPool(
+                                                WEB, new PoolMove("fast", NOTHING)))))
+                .contains("changed since");
+        var plan =
+                plan(
+                        console,
+                        new CopyRequest.ToPool(
+                                WEB, new PoolMove("fast", MoveLosses.read(console.client, WEB))));
+        assertThat(plan.isDestructive()).isNotEqualTo(cluster instanceof PileusCluster);
+        console.run(plan);
+        assertMoved(cluster, console, WEB);
+    }
+
+    private static void moveToProject(RealCluster cluster, LiveRequests console) {
+        var move = new ProjectMove("shop", MoveLosses.read(console.client, WEB));
+        var plan = plan(console, new CopyRequest.ToProject(WEB, move));
+        assertThat(LiveRequests.said(plan.cautions())).contains("user.shop");
+
+        cluster.client("init", RealCluster.IMAGE, "web", "--project", "shop", "-s", "default");
+        assertThat(failure(console, plan)).contains("has been started again");
+        assertThat(get(console, WEB).isRunning()).isTrue();
+        cluster.client("delete", "web", "--project", "shop");
+
+        console.run(plan);
+        var moved = new InstanceKey("shop", "web");
+        assertMoved(cluster, console, moved);
+        assertThat(get(console, moved).setting("user.shop")).isEqualTo("1");
+    }
+
+    private static void assertMoved(RealCluster cluster, LiveRequests console, InstanceKey key) {
+        var moved = get(console, key);
+        assertThat(moved.isRunning()).isTrue();
+        assertThat(moved.location()).isEqualTo("m2");
+        assertThat(moved.expandedDevices().get("root")).containsEntry("pool", "fast");
+        assertThat(read(cluster, key)).isEqualTo("after");
+        assertThat(console.client.instances().snapshots(key.project(), key.name())).hasSize(1);
+        assertThat(MoveLosses.read(console.client, key).backups())
+                .hasSize(cluster instanceof PileusCluster ? 1 : 0);
+    }
+
+    private static void backUp(RealCluster cluster) {
+        cluster.client(
+                "query",
+                "--wait",
+                "-X",
+                "POST",
+                "-d",
+                "{\"name\":\"b1\"}",
+                "/1.0/instances/web/backups");
+    }
+
+    /// Plans once the cached state has caught up with the instance.
+    private static PlannedChange plan(LiveRequests console, CopyRequest request) {
+        var key = request.instance();
+        var image =
+                console.awaitImage(one ->
+                        one.pending().isEmpty()
+                                && one.instance(key)
+                                        .filter(Instance::isRunning)
+                                        .map(Instance::lastUsedAt)
+                                        .equals(Optional.of(get(console, key).lastUsedAt())));
+        return request.plan(image, PlanningContext.of(""));
+    }
+
+    private static String failure(LiveRequests console, PlannedChange plan) {
+        var outcome = console.attempt(plan);
+        assertThat(outcome.isDone()).isFalse();
+        return LiveRequests.said(outcome.remarks());
+    }
+
+    private static Instance get(LiveRequests console, InstanceKey key) {
+        return console.client.instances().get(key.project(), key.name()).value();
+    }
+
+    private static void write(RealCluster cluster, String text) {
+        cluster.client("exec", "web", "--", "sh", "-c", "echo " + text + " >/mark");
+    }
+
+    private static String read(RealCluster cluster, InstanceKey key) {
+        return cluster.client("file", "pull", key.name() + "/mark", "-", "--project", key.project())
+                .strip();
+    }
+}
