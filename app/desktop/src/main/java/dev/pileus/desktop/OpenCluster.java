@@ -13,6 +13,7 @@ import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.clustersettings.ClusterSettingsView;
 import dev.pileus.desktop.config.ConfigTabs;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.copies.internal.CopyActions;
 import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.figures.FigureTabs;
@@ -22,6 +23,7 @@ import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.history.HistoryView;
 import dev.pileus.desktop.history.RecentChanges;
+import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
 import dev.pileus.desktop.instances.InstanceWindow;
@@ -167,7 +169,15 @@ final class OpenCluster implements AutoCloseable {
         new WarningActions(context).offer();
         var instanceWindow = new InstanceWindow(context);
         instanceWindow.offer();
-        new InstanceActions(context).offer();
+        var catalogs =
+                new ImageCatalogs(
+                        tasks,
+                        lifetime,
+                        connection.route(),
+                        services.imageRemotes(),
+                        services.time());
+        new InstanceActions(context, catalogs).offer();
+        new CopyActions(context, catalogs).offer();
         instanceWindow.offerLog();
         new DefinitionTabs(context, history).addTo(inspector);
         new AclActions(context).offer();

@@ -6,6 +6,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.settings.Settings;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -49,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 /// A console with its window on a real cluster, and hands to use it.
 final class LiveConsole extends TestWindow {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /// The image remotes of the stock clients, which forms read when they open.
+    final List<ImageRemote> imageRemotes = new CopyOnWriteArrayList<>();
 
     private final ConnectServices services;
     private final Console console;
@@ -74,7 +79,9 @@ final class LiveConsole extends TestWindow {
     /// @param lookups searches for servers nearby
     LiveConsole(Path settings, Supplier<FoundRemotes> remotes, LookupSource lookups)
             throws IOException {
-        services = ConnectServices.in(settings, Clock.systemUTC(), remotes);
+        services =
+                ConnectServices.in(settings, Clock.systemUTC(), remotes)
+                        .withImageRemotes(() -> imageRemotes);
         var options = CommandLineOptions.parse("--lang=en", "--theme=light", "--size=1440x900");
         console =
                 FxThread.ask(() ->

@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
@@ -32,8 +33,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /// The instance actions for menus, the inspector, the command palette and keyboard shortcuts.
 public final class InstanceActions {
     private final ClusterContext context;
+    private final ImageCatalogs catalogs;
 
-    public InstanceActions(ClusterContext context) {
+    public InstanceActions(ClusterContext context, ImageCatalogs catalogs) {
+        this.catalogs = catalogs;
         this.context = context;
     }
 
@@ -192,6 +195,7 @@ public final class InstanceActions {
                                 from,
                                 context.shell().projects().chosen().get(),
                                 context.commands(),
+                                catalogs,
                                 context.tasks(),
                                 done),
                 (wanted, edit) -> context.plans().run(Proposal.of(wanted).editedBy(edit)));

@@ -8,11 +8,16 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.api.Project;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
+import dev.pileus.desktop.images.internal.ImageCatalogs;
+import dev.pileus.desktop.images.internal.ImageInputs;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
+import dev.pileus.model.images.internal.LocalImages;
+import dev.pileus.model.images.internal.RemoteCatalog;
 import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.instances.internal.InstanceNames;
 import dev.pileus.model.placement.CreationTexts;
 import dev.pileus.model.plan.SinglePlacement;
 import dev.pileus.model.plan.StockCommands;
@@ -34,14 +39,9 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.collections.FXCollections;
-import javafx.scene.Node;
 
 /// The form for creating an instance from an image or as a copy of another instance.
 final class InstanceWorkflow extends FormWorkflow {
-
-    /// The remote prefix for images on the public image server.
-    private static final String PUBLISHED = "images:";
 
     private static final String GROUP = "@";
     private static final String ANYWHERE = "";
@@ -51,7 +51,7 @@ final class InstanceWorkflow extends FormWorkflow {
     private final StockCommands commands;
     private final Consumer<InstanceRequest.Create> finished;
     private final StringProperty name = new SimpleStringProperty("");
-    private final StringProperty source = new SimpleStringProperty("");
+    private final ImageInputs source;
     private final StringProperty project = new SimpleStringProperty(Project.DEFAULT);
     private final StringProperty target = new SimpleStringProperty(ANYWHERE);
     private final StringProperty settings = new SimpleStringProperty("");
@@ -70,6 +70,7 @@ final class InstanceWorkflow extends FormWorkflow {
             Optional<Image> image,
             String within,
             StockCommands commands,
+            ImageCatalogs catalogs,
             Tasks tasks,
             Consumer<InstanceRequest.Create> finished) {
         super(
@@ -81,6 +82,10 @@ final class InstanceWorkflow extends FormWorkflow {
         this.original = original;
         this.commands = commands;
         this.finished = finished;
+        var architectures = target.map(chosen -> RemoteCatalog.architectures(cluster, chosen));
+        source =
+                new ImageInputs(
+                        catalogs, cluster, new ImageInputs.Needs(project, machine, architectures));
         if (!within.isEmpty()) {
             project.set(within);
         }
@@ -89,44 +94,16 @@ final class InstanceWorkflow extends FormWorkflow {
             starts.set(false);
         });
         image.ifPresent(one -> {
-            if (!imageHome().equals(one.project())) {
+            if (!new LocalImages(cluster.definitions(), project.get())
+                    .home()
+                    .equals(one.project())) {
                 project.set(one.project());
             }
-            source.set(names(one).findFirst().orElse(one.fingerprint()));
+            source.choose(one);
             machine.set(!one.type().equals(Image.CONTAINER));
         });
         devices = new DeviceInputs(cluster.definitions(), project);
         watch(List.of(causes()));
-    }
-
-    private static Stream<String> names(Image image) {
-        return image.aliases().stream().map(Image.Alias::name);
-    }
-
-    private Node images(Form form) {
-        return form.part()
-                .suggesting("instance-image", source, FXCollections.observableArrayList(images()))
-                .node();
-    }
-
-    /// Returns the images of the chosen project, or of the default project if `features.images` is
-    /// off.
-    private Stream<Image> usableImages() {
-        var home = imageHome();
-        return cluster.definitions().images().stream().filter(one -> one.project().equals(home));
-    }
-
-    private String imageHome() {
-        return cluster.definitions().home(project.get(), "features.images");
-    }
-
-    private List<String> images() {
-        return usableImages()
-                .flatMap(image ->
-                        Stream.concat(names(image), Stream.of(image.fingerprint())).limit(1))
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     private List<String> targets() {
@@ -143,18 +120,16 @@ final class InstanceWorkflow extends FormWorkflow {
                 .text("instance-name", name, Phrase.verbatim("web-01"))
                 .note(this::nameNote, name, project);
         if (original.isEmpty()) {
-            form.section(Phrase.of("instances.image"))
-                    .changing("instance-images", () -> Optional.of(images(form)), project)
-                    .note(this::imageNote, source, project);
+            if (cluster.capabilities().runsVirtualMachines()) {
+                form.section(Phrase.of("instances.kind"))
+                        .tick("instance-machine", Phrase.of("instances.machine"), machine);
+            }
+            source.addTo(form);
             if (cluster.definitions().projects().size() > 1) {
                 form.section(Phrase.of("instances.project"))
                         .select("instance-project", project, cluster.definitions().projectNames());
             }
             devices.addTo(form);
-            if (cluster.capabilities().runsVirtualMachines()) {
-                form.section(Phrase.of("instances.kind"))
-                        .tick("instance-machine", Phrase.of("instances.machine"), machine);
-            }
         }
         if (!cluster.members().isEmpty()) {
             form.section(Phrase.of("instances.target"))
@@ -187,35 +162,15 @@ final class InstanceWorkflow extends FormWorkflow {
 
     private ObservableValue<?>[] causes() {
         return Stream.concat(
-                        Stream.of(name, source, target, settings, machine, starts),
-                        devices.inputs())
+                        Stream.of(name, target, settings, machine, starts),
+                        Stream.concat(source.inputs(), devices.inputs()))
                 .toArray(ObservableValue<?>[]::new);
     }
 
-    private Optional<Image> typedImage() {
-        var typed = source.get().strip();
-        return usableImages()
-                .filter(one ->
-                        one.fingerprint().equals(typed) || names(one).anyMatch(typed::equals))
-                .findFirst();
-    }
-
-    private Note imageNote() {
-        return source.get().isBlank()
-                        || source.get().strip().startsWith(PUBLISHED)
-                        || typedImage().isPresent()
-                ? Note.neutral("instances.image.note")
-                : Note.caution("instances.image.unknown", project.get());
-    }
-
     private Note nameNote() {
-        var wanted = name.get().strip();
-        if (cluster.instance(new InstanceKey(project.get(), wanted)).isPresent()) {
-            return Note.danger("instances.name.taken", wanted);
-        }
-        return wanted.isEmpty() || InstanceCreation.isName(wanted)
-                ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                : Note.danger("instances.name.bad");
+        return InstanceNames.problem(cluster, project.get(), name.get().strip())
+                .map(text -> new Note(Tone.DANGER, text))
+                .orElse(Note.NONE);
     }
 
     /// Returns the note on placement: the predicted member if the server chooses, or a warning if
@@ -225,7 +180,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (named.filter(member -> member.condition() != MemberStatus.ONLINE).isPresent()) {
             return Note.caution("instances.place.away", target.get());
         }
-        var needed = typedImage().map(Image::architecture).orElse(architecture());
+        var needed = source.architecture().orElse(architecture());
         var prediction =
                 new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
                         .ofNew(project.get(), instance(), target.get(), needed);
@@ -249,16 +204,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (original.isPresent()) {
             return InstanceSource.copy(original.get().name(), original.get().project());
         }
-        var wanted = source.get().strip();
-        if (wanted.startsWith(PUBLISHED)) {
-            return InstanceSource.published(
-                    wanted.substring(PUBLISHED.length()),
-                    cluster.capabilities().publicImageServer());
-        }
-        return cluster.definitions().images().stream()
-                        .anyMatch(image -> image.fingerprint().equals(wanted))
-                ? InstanceSource.fingerprint(wanted)
-                : InstanceSource.image(wanted);
+        return source.source();
     }
 
     private NewInstance instance() {
@@ -301,7 +247,7 @@ final class InstanceWorkflow extends FormWorkflow {
         return !name.get().isBlank()
                 && nameNote().tone() != Tone.DANGER
                 && settingsNote().tone() != Tone.DANGER
-                && (original.isPresent() || !source.get().isBlank());
+                && (original.isPresent() || source.isComplete());
     }
 
     @Override

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.api.Profile;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.images.internal.ImageCatalogs;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +53,12 @@ class InstanceWorkflowTest {
                         Optional.empty(),
                         "",
                         new StockCommands(Product.INCUS, ""),
+                        new ImageCatalogs(
+                                new Tasks(_ -> {}),
+                                new Lifetime(),
+                                Route.DIRECT,
+                                List::of,
+                                InstantSource.system()),
                         new Tasks(),
                         wanted::add)
                 .finish();

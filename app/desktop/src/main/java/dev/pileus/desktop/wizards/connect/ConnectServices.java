@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
@@ -25,19 +26,22 @@ import java.util.function.Supplier;
 /// The dependencies needed to open and save connections.
 ///
 /// @param remotes reads the remotes of the stock clients; performs file I/O
+/// @param imageRemotes reads their image remotes; performs file I/O
 /// @param self this console's name in the servers' trust stores
 public record ConnectServices(
         Connector connector,
         ConnectionBook book,
         OwnIdentity own,
         Supplier<FoundRemotes> remotes,
+        Supplier<List<ImageRemote>> imageRemotes,
         InstantSource time,
         String self) {
     /// Creates the services for a configuration directory, with the remotes of this machine.
     ///
     /// @param directory of the console's configuration; need not exist
     public static ConnectServices in(Path directory, InstantSource time) throws IOException {
-        return in(directory, time, () -> FoundRemotes.in(ClientEnvironment.real()));
+        return in(directory, time, () -> FoundRemotes.in(ClientEnvironment.real()))
+                .withImageRemotes(() -> FoundRemotes.imageRemotesIn(ClientEnvironment.real()));
     }
 
     /// Creates the services for a configuration directory, with the given source of remotes.
@@ -48,7 +52,11 @@ public record ConnectServices(
         var own =
                 new OwnIdentity(directory, new ClientCertificates(time, new SecureRandom()), self);
         return new ConnectServices(
-                new Connector(book, remotes, own, time), book, own, remotes, time, self);
+                new Connector(book, remotes, own, time), book, own, remotes, List::of, time, self);
+    }
+
+    public ConnectServices withImageRemotes(Supplier<List<ImageRemote>> source) {
+        return new ConnectServices(connector, book, own, remotes, source, time, self);
     }
 
     /// Returns the connector for a route that the user has chosen, or else for the saved routes.
