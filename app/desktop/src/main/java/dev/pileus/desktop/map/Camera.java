@@ -10,18 +10,22 @@ record Camera(double zoom, double offsetX, double offsetY) {
     static final double LEAST = 0.02;
     static final double MOST = 2;
 
+    /// The zoom up to which a small map is enlarged to fill the view.
+    static final double MOST_FITTED = 1.25;
+
     static final Camera START = new Camera(1, 0, 0);
 
     Camera {
         zoom = Math.clamp(zoom, LEAST, MOST);
     }
 
-    /// Returns the camera that shows the whole map, centred, at no more than its actual size.
+    /// Returns the camera that shows the whole map, centred.
     static Camera fit(MapLayout layout, double width, double height) {
         if (layout.width() <= 0 || layout.height() <= 0 || width <= 0 || height <= 0) {
             return START;
         }
-        var zoom = Math.min(1, Math.min(width / layout.width(), height / layout.height()));
+        var zoom =
+                Math.min(MOST_FITTED, Math.min(width / layout.width(), height / layout.height()));
         var top = Detail.at(zoom) == Detail.MARK ? LaneFrame.CAPTION_HEIGHT : 0;
         return new Camera(Math.min(zoom, (height - top) / layout.height()), 0, top)
                 .centred(layout, width, height);

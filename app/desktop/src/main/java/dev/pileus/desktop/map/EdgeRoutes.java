@@ -13,7 +13,6 @@ import javafx.geometry.Point2D;
 /// standing in common rows, so that the gap below a row is free across the whole map, and on the
 /// gap to the left of a card being free in every row.
 final class EdgeRoutes {
-    private static final double ROW = MapLayout.CARD_HEIGHT + MapLayout.CARD_GAP;
 
     /// The maximum distance between the start points of two replication edges on the leader's card.
     private static final double START_GAP = 14;
@@ -57,7 +56,7 @@ final class EdgeRoutes {
     private static List<Point2D> straight(Edge edge) {
         var from = edge.from().bounds();
         var to = edge.to().bounds();
-        if (rows(edge) == 0 && Math.abs(across(edge)) < 2 * MapLayout.CARD_WIDTH) {
+        if (rows(edge) == 0 && Math.abs(across(edge)) < 2 * from.getWidth()) {
             var y = edge.from().centreY();
             return across(edge) > 0
                     ? List.of(new Point2D(from.getMaxX(), y), new Point2D(to.getMinX(), y))
@@ -80,7 +79,7 @@ final class EdgeRoutes {
         var from = edge.from().bounds();
         var to = edge.to().bounds();
         double share = (track + 1.0) / (tracks + 1);
-        var startGap = Math.min(START_GAP, (MapLayout.CARD_WIDTH / 2 - START_GAP) / tracks);
+        var startGap = Math.min(START_GAP, (from.getWidth() / 2 - START_GAP) / tracks);
         var x = edge.from().centreX() + (bundle.toRight() ? 1 : -1) * (tracks - track) * startGap;
         var side = bundle.above() ? from.getMinY() : from.getMaxY();
         var y = side + (bundle.above() ? -1 : 1) * share * MapLayout.CARD_GAP;
@@ -101,7 +100,8 @@ final class EdgeRoutes {
 
     /// Returns how many rows the replica stands below the leader; negative above it.
     private static long rows(Edge edge) {
-        return Math.round((edge.to().centreY() - edge.from().centreY()) / ROW);
+        var row = edge.from().bounds().getHeight() + MapLayout.CARD_GAP;
+        return Math.round((edge.to().centreY() - edge.from().centreY()) / row);
     }
 
     private static double across(Edge edge) {

@@ -38,12 +38,13 @@ final class InstanceDots extends Group {
     /// names are shown.
     private static final int FEWEST_LETTERS = 12;
 
-    private final double shownWidth;
-    private final double shownHeight;
     private final MapColours colours;
     private List<InstanceDot> dots = List.of();
     private @Nullable InstanceKey marked;
     private Set<InstanceKey> ringed = Set.of();
+    private double shownWidth;
+    private double shownHeight;
+    private boolean namesWanted;
     private boolean named;
     private boolean failing;
 
@@ -54,10 +55,19 @@ final class InstanceDots extends Group {
         setMouseTransparent(true);
     }
 
+    /// Draws the instances again for an area of another size.
+    void setArea(double width, double height) {
+        shownWidth = width;
+        shownHeight = height;
+        named = namesWanted && haveRoomForNames(dots);
+        repaint();
+    }
+
     /// Draws the given instances, unless they are unchanged.
     ///
     /// @param withNames whether to show the names if they fit
     void show(List<InstanceDot> newDots, boolean withNames) {
+        namesWanted = withNames;
         boolean nowNamed = withNames && haveRoomForNames(newDots);
         if (newDots.equals(dots) && nowNamed == named) {
             return;

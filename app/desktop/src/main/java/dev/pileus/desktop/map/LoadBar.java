@@ -9,7 +9,7 @@ import javafx.scene.layout.Region;
 /// A labelled bar that shows a member's CPU or memory usage. It turns amber when nearly full, and
 /// red when demand exceeds capacity.
 final class LoadBar extends Pane {
-    private static final double WIDTH = 102;
+
     private static final double NEARLY_FULL = 0.9;
 
     /// The minimum label width in pixels, which aligns bars with short labels. A longer label
@@ -29,7 +29,7 @@ final class LoadBar extends Pane {
         label.getStyleClass().add("load-label");
         track.getStyleClass().add("load-track");
         fill.getStyleClass().add("load-fill");
-        setPrefSize(WIDTH, TRACK_HEIGHT);
+        setPrefHeight(TRACK_HEIGHT);
         getChildren().addAll(label, track, fill);
     }
 
@@ -52,7 +52,7 @@ final class LoadBar extends Pane {
         var labelWidth = Math.max(LABEL_WIDTH, label.prefWidth(-1));
         label.resizeRelocate(0, (TRACK_HEIGHT - height) / 2, labelWidth, height);
         var left = labelWidth + GAP;
-        var length = Math.max(TRACK_HEIGHT, WIDTH - left);
+        var length = Math.max(TRACK_HEIGHT, getWidth() - left);
         track.resizeRelocate(left, 0, length, TRACK_HEIGHT);
         // The fill is at least as wide as it is high; a narrower one would look like a misshapen
         // dot.

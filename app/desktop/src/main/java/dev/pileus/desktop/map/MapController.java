@@ -34,6 +34,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
@@ -144,8 +145,14 @@ public final class MapController {
         lifetime.follow(lanes, this::showLanes);
         stage.onCameraMoved(() -> zoom.setText(messages.quantities().share(stage.camera().zoom())));
         new ZoomPlacement(toolbar, footer, zooming, maintain, add).install();
-        stage.widthProperty().subscribe(this::refresh);
-        stage.heightProperty().subscribe(this::refresh);
+        stage.room().size().subscribe((_, _) -> refresh());
+        root.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                key -> {
+                    if (!key.getCode().isModifierKey()) {
+                        stage.room().release();
+                    }
+                });
         var places = new MapGestures.Places(root, dragLayer, stage, tray, bin, newDomain);
         new MapGestures(places, lanes::get, selection, texts, actions, this::refresh).install();
         new MapKeys(root, stage, tray, selection).install();
@@ -295,6 +302,11 @@ public final class MapController {
         return toggle.equals(byRaft) ? LaneMode.RAFT : LaneMode.FAILURE_DOMAINS;
     }
 
+    private MapLayout.Viewport viewport() {
+        var size = stage.room().size().get();
+        return new MapLayout.Viewport(size.getWidth(), size.getHeight(), columns);
+    }
+
     private void refresh() {
         past.ifPresentOrElse(this::drawPast, this::drawPresent);
     }
@@ -306,7 +318,7 @@ public final class MapController {
                 map.cards().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.showPast(resting, map.marks(), dropRow.isLow());
         dropRow.fold(dropRow.isLow() && resting.isEmpty());
-        var view = new MapLayout.Viewport(stage.getWidth(), stage.getHeight(), columns);
+        var view = viewport();
         var layout = MapLayout.of(lanes.get(), map.cards(), List.of(), List.of(), view);
         stage.showPast(layout, map.marks());
         footer.show(stage.edges(), "");
@@ -317,7 +329,7 @@ public final class MapController {
         var resting =
                 cards.values().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.show(resting, selection.members(), underway, Restarts.in(shown), dropRow.isLow());
-        var view = new MapLayout.Viewport(stage.getWidth(), stage.getHeight(), columns);
+        var view = viewport();
         var layout =
                 MapLayout.of(
                                 lanes.get(),

@@ -34,14 +34,6 @@ record MapLayout(
     static final double CARD_HEIGHT = 186;
     static final double CARD_GAP = 28;
     static final double COLUMN_GAP = 16;
-    private static final double LANE_GAP = 16;
-    private static final double LANE_PADDING = 16;
-    private static final double LANE_HEADER = 40;
-    private static final double LANE_FOOT = CARD_GAP;
-
-    /// The threshold for keeping the previous number of card columns: it is kept while the map fits
-    /// at no less than 85 % of the zoom that the best number would allow.
-    private static final double STEADY = 0.85;
 
     /// The size of the area in which the map is shown. An area that has no size yet gets a default
     /// size.
@@ -147,12 +139,12 @@ record MapLayout(
         var sizes = new ArrayList<Integer>();
         byLane.forEach((lane, members) ->
                 sizes.add(members.size() + waiting.getOrDefault(lane, List.of()).size()));
-        var columns = bestColumns(sizes, view);
+        var grid = CardGrid.filling(sizes, view);
         // Stretches the lanes to fill the viewport at the zoom that fits them, which enlarges the
         // drop targets and aligns their frames with the view's title and the maintenance tray.
-        var zoom = Math.min(1, scale(sizes, columns, view));
+        var zoom = grid.zoom(view);
         var height = view.height() / zoom;
-        var spare = (view.width() / zoom - lanesWidth(sizes, columns)) / Math.max(1, sizes.size());
+        var spare = (view.width() / zoom - grid.width()) / Math.max(1, sizes.size());
         var lanes = new ArrayList<Lane>();
         var places = new ArrayList<Place>();
         var expectedPlaces = new ArrayList<ExpectedPlace>();
@@ -161,7 +153,7 @@ record MapLayout(
             var lane = entry.getKey();
             var members = entry.getValue();
             var joining = waiting.getOrDefault(lane, List.of());
-            var width = laneWidth(Math.clamp(members.size() + joining.size(), 1, columns)) + spare;
+            var width = grid.laneWidth(members.size() + joining.size()) + spare;
             lanes.add(
                     new Lane(
                             lane,
@@ -172,20 +164,20 @@ record MapLayout(
                             new Rectangle2D(x, 0, width, height)));
             int slot = 0;
             for (var member : members) {
-                places.add(new Place(member, lane, slot(slot++, x, columns)));
+                places.add(new Place(member, lane, grid.slot(slot++, x)));
             }
             for (var member : joining) {
-                expectedPlaces.add(new ExpectedPlace(member, lane, slot(slot++, x, columns)));
+                expectedPlaces.add(new ExpectedPlace(member, lane, grid.slot(slot++, x)));
             }
-            x += width + LANE_GAP;
+            x += width + CardGrid.LANE_GAP;
         }
         return new MapLayout(
                 List.copyOf(lanes),
                 List.copyOf(places),
                 List.copyOf(expectedPlaces),
-                Math.max(0, x - LANE_GAP),
+                Math.max(0, x - CardGrid.LANE_GAP),
                 height,
-                places.isEmpty() ? 0 : columns);
+                places.isEmpty() ? 0 : grid.columns());
     }
 
     /// Returns a copy of the layout in which each lane carries the impact of all its members
@@ -207,57 +199,5 @@ record MapLayout(
                 width,
                 height,
                 columns);
-    }
-
-    private static Rectangle2D slot(int index, double laneX, int columns) {
-        return new Rectangle2D(
-                laneX + LANE_PADDING + (index % columns) * (CARD_WIDTH + COLUMN_GAP),
-                LANE_HEADER + Math.floorDiv(index, columns) * (CARD_HEIGHT + CARD_GAP),
-                CARD_WIDTH,
-                CARD_HEIGHT);
-    }
-
-    /// Returns the number of card columns per lane at which the map can be shown largest. Keeps the
-    /// previous number unless that costs much of the zoom, so that cards do not change rows when
-    /// the viewport changes a little.
-    private static int bestColumns(Collection<Integer> lanes, Viewport view) {
-        var most = Math.max(1, lanes.stream().mapToInt(Integer::intValue).max().orElse(1));
-        int best = 1;
-        for (int columns = 2; columns <= most; columns++) {
-            if (scale(lanes, columns, view) > scale(lanes, best, view)) {
-                best = columns;
-            }
-        }
-        int before = Math.min(view.columns(), most);
-        return before > 0
-                        && scale(lanes, before, view)
-                                >= STEADY * Math.min(1, scale(lanes, best, view))
-                ? before
-                : best;
-    }
-
-    /// Returns the factor by which the lanes can be enlarged before they exceed the viewport.
-    private static double scale(Collection<Integer> lanes, int columns, Viewport view) {
-        return Math.min(
-                view.width() / lanesWidth(lanes, columns),
-                view.height() / lanesHeight(lanes, columns));
-    }
-
-    private static double lanesWidth(Collection<Integer> lanes, int columns) {
-        return lanes.stream().mapToDouble(lane -> laneWidth(Math.clamp(lane, 1, columns))).sum()
-                + Math.max(0, lanes.size() - 1) * LANE_GAP;
-    }
-
-    private static double laneWidth(int columns) {
-        return 2 * LANE_PADDING + columns * CARD_WIDTH + (columns - 1) * COLUMN_GAP;
-    }
-
-    private static double lanesHeight(Collection<Integer> lanes, int columns) {
-        var rows =
-                lanes.stream()
-                        .max(Comparator.naturalOrder())
-                        .map(cards -> Math.ceilDiv(Math.max(1, cards), columns))
-                        .orElse(1);
-        return LANE_HEADER + rows * CARD_HEIGHT + (rows - 1) * CARD_GAP + LANE_FOOT;
     }
 }

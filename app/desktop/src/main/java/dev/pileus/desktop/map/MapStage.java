@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
-import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Rectangle;
@@ -36,6 +35,7 @@ final class MapStage extends Region {
     private final MarksCanvas marks;
     private final Affine transform = new Affine();
     private final CardPool pool;
+    private final HeldSize room = new HeldSize(this);
     private MapLayout layout = MapLayout.EMPTY;
     private Camera camera = Camera.START;
     private boolean fitted = true;
@@ -101,9 +101,18 @@ final class MapStage extends Region {
         drawEdges();
         drawExpected();
         if (fitted) {
-            camera = Camera.fit(layout, getWidth(), getHeight());
+            camera = fittedCamera();
         }
         applyCamera();
+    }
+
+    private Camera fittedCamera() {
+        var size = room.size().get();
+        return Camera.fit(layout, size.getWidth(), size.getHeight());
+    }
+
+    HeldSize room() {
+        return room;
     }
 
     MapLayout shown() {
@@ -121,7 +130,7 @@ final class MapStage extends Region {
     /// Shows the whole map, and keeps doing so when the window or the map changes.
     void fit() {
         fitted = true;
-        camera = Camera.fit(layout, getWidth(), getHeight());
+        camera = fittedCamera();
         applyCamera();
     }
 
@@ -228,7 +237,7 @@ final class MapStage extends Region {
         marks.setWidth(getWidth());
         marks.setHeight(getHeight());
         if (fitted) {
-            camera = Camera.fit(layout, getWidth(), getHeight());
+            camera = fittedCamera();
         }
         applyCamera();
     }
@@ -259,6 +268,7 @@ final class MapStage extends Region {
         for (var place : inSight) {
             var member = place.card().member();
             var card = pool.take(place);
+            card.setCardSize(place.bounds().getWidth(), place.bounds().getHeight());
             card.show(place.card(), duties.apply(place.card()), detail);
             card.showEffect(failure.on(place.card()));
             card.select(selected.contains(member));
@@ -293,15 +303,16 @@ final class MapStage extends Region {
     /// Rebuilds the cards of expected members, which are few and show a countdown. Keeps the node
     /// of an unchanged card, since a button that is replaced while pressed does not fire.
     private void drawExpected() {
-        var before = List.copyOf(expectedLayer.getChildren());
+        var before = expectedLayer.getChildren().stream().map(ExpectedCard.class::cast).toList();
         // Tracks the old card nodes that are still free for reuse. A server in several groups has
         // identical cards, one per lane, which must not share a node.
         var unused = new ArrayList<>(before);
-        var cards = new ArrayList<Node>();
+        var cards = new ArrayList<ExpectedCard>();
         for (var place : layout.expected()) {
             var fresh = newExpected.apply(place.member());
             var card = unused.stream().filter(fresh::isLike).findFirst().orElse(fresh);
             unused.remove(card);
+            card.setPrefSize(place.bounds().getWidth(), place.bounds().getHeight());
             card.relocate(place.bounds().getMinX(), place.bounds().getMinY());
             cards.add(card);
         }

@@ -26,10 +26,11 @@ final class MemberCard extends Pane {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass LIFTED = PseudoClass.getPseudoClass("lifted");
     private static final PseudoClass MEDIUM = PseudoClass.getPseudoClass("medium");
+    private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final PseudoClass FAILING = PseudoClass.getPseudoClass("failing");
     private static final double LEFT = 14;
-    private static final double INNER = MapLayout.CARD_WIDTH - 2 * LEFT;
+
     private static final double DOTS_TOP = 76;
     private static final double DOTS_HEIGHT = 54;
     private static final double BOTTOM_ROW = 154;
@@ -57,7 +58,7 @@ final class MemberCard extends Pane {
 
     MemberCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
-        dots = new InstanceDots(INNER, DOTS_HEIGHT, colours);
+        dots = new InstanceDots(MapLayout.CARD_WIDTH - 2 * LEFT, DOTS_HEIGHT, colours);
         getStyleClass().add("member-card");
         setAccessibleRole(AccessibleRole.BUTTON);
         setPrefSize(MapLayout.CARD_WIDTH, MapLayout.CARD_HEIGHT);
@@ -113,6 +114,24 @@ final class MemberCard extends Pane {
         setAccessibleText(texts.accessible(newContent));
         updateTag();
         requestLayout();
+    }
+
+    /// Sets the card's size in map units. The instances get the height beyond the usual one.
+    void setCardSize(double width, double height) {
+        if (width != getPrefWidth() || height != getPrefHeight()) {
+            setPrefSize(width, height);
+            pseudoClassStateChanged(NARROW, width < MapLayout.CARD_WIDTH);
+            dots.setArea(innerWidth(), DOTS_HEIGHT + extraHeight());
+            updateTag();
+        }
+    }
+
+    private double innerWidth() {
+        return getPrefWidth() - 2 * LEFT;
+    }
+
+    private double extraHeight() {
+        return getPrefHeight() - MapLayout.CARD_HEIGHT;
     }
 
     private void showLoad(Optional<MemberLoad> load, boolean shown) {
@@ -200,7 +219,10 @@ final class MemberCard extends Pane {
         boolean harmless =
                 arriving > 0 || effect == FailureMarks.Effect.PROMOTED || !difference.isEmpty();
         ToneStyle.paint(tag, harmless ? Tone.ACCENT : Tone.DANGER);
-        address.setVisible(detail == Detail.FULL && !tag.isVisible());
+        address.setVisible(
+                detail == Detail.FULL
+                        && getPrefWidth() >= MapLayout.CARD_WIDTH
+                        && !tag.isVisible());
         requestLayout();
     }
 
@@ -226,10 +248,11 @@ final class MemberCard extends Pane {
     @Override
     protected void layoutChildren() {
         var compact = detail == Detail.COMPACT;
-        var right = MapLayout.CARD_WIDTH - LEFT;
+        var right = getPrefWidth() - LEFT;
         place(status, LEFT + 1, compact ? 30 : 19);
         var nameLeft = compact ? 46 : 34;
-        var addressWidth = address.isVisible() ? Math.min(address.prefWidth(-1), 110) : 0;
+        var addressWidth =
+                address.isVisible() ? Math.min(address.prefWidth(-1), innerWidth() / 2 + 5) : 0;
         var tagWidth = tag.isVisible() ? Math.max(44, tag.prefWidth(-1)) : 0;
         boolean tagBelow = compact || (detail == Detail.MEDIUM && !difference.isEmpty());
         var nameHeight = name.prefHeight(-1);
@@ -239,32 +262,43 @@ final class MemberCard extends Pane {
                 right - nameLeft - Math.max(addressWidth, tagBelow ? 0 : tagWidth) - 4,
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
-        tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 : 10, tagWidth, 24);
+        tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 + extraHeight() : 10, tagWidth, 24);
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
-                Math.min(INNER, badges.prefWidth(-1)),
+                Math.min(innerWidth(), badges.prefWidth(-1)),
                 badges.prefHeight(-1));
         dots.placeDots(LEFT, DOTS_TOP);
-        place(processor, LEFT, 136);
-        place(memory, processor.isVisible() ? 124 : LEFT, 136);
+        var barWidth = (innerWidth() - 8) / 2;
+        var barTop = 136 + extraHeight();
+        processor.resizeRelocate(LEFT, barTop, barWidth, processor.prefHeight(-1));
+        memory.resizeRelocate(
+                processor.isVisible() ? right - barWidth : LEFT,
+                barTop,
+                barWidth,
+                memory.prefHeight(-1));
         layoutCondition();
         var neededWidth = needed.isVisible() ? needed.prefWidth(-1) : 0;
-        needed.resizeRelocate(right - neededWidth, BOTTOM_ROW, neededWidth, 20);
-        groups.resizeRelocate(LEFT, BOTTOM_ROW, INNER - neededWidth, 20);
+        needed.resizeRelocate(right - neededWidth, BOTTOM_ROW + extraHeight(), neededWidth, 20);
+        groups.resizeRelocate(LEFT, BOTTOM_ROW + extraHeight(), innerWidth() - neededWidth, 20);
     }
 
     private void layoutCondition() {
         if (!condition.isVisible()) {
             return;
         }
-        double top = duty.isEmpty() ? DOTS_TOP + DOTS_HEIGHT : DOTS_TOP;
-        var height = condition.prefHeight(INNER);
-        var bottom = needed.isVisible() ? BOTTOM_ROW : MapLayout.CARD_HEIGHT - 6;
-        condition.resizeRelocate(LEFT, top, INNER, height);
+
+        var height = condition.prefHeight(innerWidth());
+        // A condition of two lines grows upwards, or the bottom row would hide its end.
+        double top =
+                duty.isEmpty()
+                        ? Math.min(DOTS_TOP + DOTS_HEIGHT, BOTTOM_ROW - height) + extraHeight()
+                        : DOTS_TOP;
+        var bottom = needed.isVisible() ? BOTTOM_ROW + extraHeight() : getPrefHeight() - 6;
+        condition.resizeRelocate(LEFT, top, innerWidth(), height);
         var room = Math.max(0, bottom - top - height);
         message.resizeRelocate(
-                LEFT, top + height, INNER, Math.min(room, message.prefHeight(INNER)));
+                LEFT, top + height, innerWidth(), Math.min(room, message.prefHeight(innerWidth())));
     }
 
     private static void place(Region part, double x, double y) {

@@ -40,8 +40,8 @@ final class TrayCard extends VBox {
         dots = new InstanceDots(WIDTH - 24, 12, colours);
         getStyleClass().add("tray-card");
         setAccessibleRole(AccessibleRole.BUTTON);
-        setMinWidth(WIDTH);
-        setMaxWidth(WIDTH);
+        setMinWidth(USE_PREF_SIZE);
+        setMaxWidth(USE_PREF_SIZE);
         progress.setMaxWidth(Double.MAX_VALUE);
         var space = Widgets.gap();
         var heading = Widgets.row(8, dot, name, badges, space, home);
@@ -87,6 +87,12 @@ final class TrayCard extends VBox {
         Widgets.show(dotsRow, withDots);
         dots.show(shown.dots(), true);
         setAccessibleText(texts.accessible(shown));
+    }
+
+    /// Widens the card for its name and state, but not for a progress text, which keeps changing.
+    @Override
+    protected double computePrefWidth(double height) {
+        return progress.isVisible() ? WIDTH : Math.max(WIDTH, super.computePrefWidth(height));
     }
 
     Optional<CardContent> content() {

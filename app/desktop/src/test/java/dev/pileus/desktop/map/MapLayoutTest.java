@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MapLayoutTest {
     private static final double WIDTH = 856;
@@ -131,8 +133,10 @@ class MapLayoutTest {
                             List.of(),
                             List.of(),
                             new Viewport(width, HEIGHT, 0));
-            assertThat(layout.width()).isCloseTo(width, within(0.001));
-            assertThat(layout.lanes().getLast().bounds().getMaxX()).isCloseTo(width, within(0.001));
+            var zoom = Camera.fit(layout, width, HEIGHT).zoom();
+            assertThat(layout.width() * zoom).isCloseTo(width, within(0.001));
+            assertThat(layout.lanes().getLast().bounds().getMaxX() * zoom)
+                    .isCloseTo(width, within(0.001));
         }
     }
 
@@ -190,6 +194,43 @@ class MapLayoutTest {
 
         assertThat(layout.height() * Camera.fit(layout, WIDTH, HEIGHT).zoom())
                 .isCloseTo(HEIGHT, within(0.01));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6})
+    void fewMembersFillTheMapAndKeepTheirDetailBesideTheInspector(int members) {
+        for (int domains : new int[] {1, 3}) {
+            var cards =
+                    IntStream.range(0, members)
+                            .mapToObj(i -> spare("n" + i, "rack-" + i % domains))
+                            .toList();
+            var wide =
+                    MapLayout.of(
+                            LaneMode.FAILURE_DOMAINS,
+                            cards,
+                            List.of(),
+                            List.of(),
+                            new Viewport(1196, 570, 0));
+            var narrow =
+                    MapLayout.of(
+                            LaneMode.FAILURE_DOMAINS,
+                            cards,
+                            List.of(),
+                            List.of(),
+                            new Viewport(515, 370, wide.columns()));
+
+            var card = wide.places().getFirst().bounds();
+            assertThat(
+                            members
+                                    * card.getWidth()
+                                    * card.getHeight()
+                                    / (wide.width() * wide.height()))
+                    .isGreaterThan(domains == 1 ? 0.6 : 0.45);
+            assertThat(Camera.fit(wide, 1196, 570).zoom()).isGreaterThan(1);
+            assertThat(Camera.fit(narrow, 515, 370).zoom())
+                    .extracting(MemberCard.Detail::at)
+                    .isEqualTo(MemberCard.Detail.FULL);
+        }
     }
 
     @Test
