@@ -104,13 +104,14 @@ class ConsoleIT {
     @Test
     void opensAndClosesPanesByKey() {
         try (var console = SampleConsole.open(settings, LIGHT)) {
+            Desktop.act(() -> console.shell().selection().select(new Entity.Member("node2")));
             console.robot().push(KeyCode.CONTROL, KeyCode.I).push(KeyCode.CONTROL, KeyCode.J);
             assertThat(console.shows(".inspector-place")).isFalse();
-            assertThat(console.shows(".activity-list")).isFalse();
+            assertThat(console.shows(".activity-list")).isTrue();
 
             console.robot().push(KeyCode.CONTROL, KeyCode.I).push(KeyCode.CONTROL, KeyCode.J);
             assertThat(console.shows(".inspector-place")).isTrue();
-            assertThat(console.shows(".activity-list")).isTrue();
+            assertThat(console.shows(".activity-list")).isFalse();
         }
     }
 
@@ -118,11 +119,11 @@ class ConsoleIT {
     void switchesLookAndLanguageInTheTopBar() {
         try (var console = SampleConsole.open(settings, LIGHT)) {
             console.robot().clickOn("EN");
-            assertThat(console.says("何も選択されていません")).isTrue();
+            assertThat(console.says("インスタンス")).isTrue();
 
             console.robot().clickOn("#theme");
             assertThat(console.shell().look().theme().get()).isEqualTo(Theme.DARK);
-            assertThat(console.says("何も選択されていません")).isTrue();
+            assertThat(console.says("インスタンス")).isTrue();
         }
     }
 
@@ -161,13 +162,13 @@ class ConsoleIT {
             Desktop.act(() -> console.shell().look().show(Theme.DARK));
             Desktop.act(() -> console.shell().speak(Language.JAPANESE));
             Desktop.act(() -> console.shell().views().show(View.Place.WARNINGS));
-            Desktop.act(() -> console.shell().activityOpen().set(false));
+            Desktop.act(() -> console.shell().activityOpen().set(true));
         }
         try (var console = SampleConsole.open(settings)) {
             assertThat(console.shell().look().theme().get()).isEqualTo(Theme.DARK);
             assertThat(console.shell().messages().get().language()).isEqualTo(Language.JAPANESE);
             assertThat(shown(console)).hasValue(View.Place.WARNINGS);
-            assertThat(console.shell().activityOpen().get()).isFalse();
+            assertThat(console.shell().activityOpen().get()).isTrue();
             assertThat(console.scene().getWindow().getWidth()).isEqualTo(1300);
         }
     }

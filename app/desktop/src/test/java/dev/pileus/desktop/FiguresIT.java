@@ -133,7 +133,8 @@ class FiguresIT {
         window.awaitImage("the warning", PATIENCE, image -> raised.apply(image).isPresent());
         var uuid = raised.apply(window.image()).orElseThrow().uuid();
         var warning = new Entity.Warning(uuid);
-        window.click("#nav-warnings");
+        window.click("#nav-health");
+        window.click("#view-tab-warnings");
 
         window.act("warning.acknowledge", warning);
         window.awaitImage(

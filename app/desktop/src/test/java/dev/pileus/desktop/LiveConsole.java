@@ -94,6 +94,8 @@ final class LiveConsole extends TestWindow {
         // a slow run must still find the buttons of a success
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
         Desktop.act(() -> console.open(console.createWindow(stage()), Optional.empty()));
+        // tests cancel work there, and read several notices at once
+        Desktop.act(() -> console.shell().activityOpen().set(true));
     }
 
     /// Shows the cluster behind a unix socket and waits until all of it was read.

@@ -92,7 +92,8 @@ class NetworkAclsIT {
     }
 
     private static void create(LiveConsole window) {
-        window.awaitSaid("Network ACLs");
+        window.click("#nav-networks");
+        window.click("#view-tab-acls");
         window.run("acl.create");
         window.type("#acl-name", "web");
         window.click("#acl-ingress-add");

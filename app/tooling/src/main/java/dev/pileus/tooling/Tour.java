@@ -413,6 +413,7 @@ public final class Tour {
                                     false,
                                     false,
                                     false));
+            MouseInput.fire(scene.lookup("#maintenance-tray"), MouseEvent.MOUSE_RELEASED, 0, 0);
         }
     }
 

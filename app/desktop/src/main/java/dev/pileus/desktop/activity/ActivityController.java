@@ -4,13 +4,18 @@ import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.desktop.activity.Activity.PastEvent;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ProgressBar;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -22,6 +27,7 @@ final class ActivityController {
     private final Lifetime lifetime;
 
     @FXML private Label summary;
+    @FXML private ProgressBar progress;
     @FXML private FontIcon foldIcon;
     @FXML private ListView<ActivityLine> list;
 
@@ -49,12 +55,12 @@ final class ActivityController {
 
     private void turnArrow(boolean open) {
         foldIcon.setIconCode(open ? MaterialDesignC.CHEVRON_DOWN : MaterialDesignC.CHEVRON_UP);
-        list.setVisible(open);
+        Widgets.show(list, open);
+        refresh();
     }
 
     private void refresh() {
-        int count = activity.plans().size() + activity.work().size();
-        summary.setText(messages.text("activity.summary", count));
+
         var lines = new ArrayList<ActivityLine>();
         activity.plans().forEach(plan -> lines.add(new ActivityLine.Work(plan)));
         activity.work().forEach(work -> lines.add(new ActivityLine.Work(work)));
@@ -63,6 +69,46 @@ final class ActivityController {
             lines.add(new ActivityLine.Quiet(Phrase.of("activity.quiet")));
         }
         replace(lines);
+        summarize(lines);
+    }
+
+    /// Fills the title line. While the pane is folded, it shows running work, else the last event.
+    private void summarize(List<ActivityLine> lines) {
+        int count = activity.plans().size() + activity.work().size();
+        var total = new ActivityLine.Quiet(Phrase.of("activity.summary", count));
+        var first =
+                shell.activityOpen().get()
+                        ? total
+                        : lines.stream()
+                                .filter(line ->
+                                        !(line instanceof ActivityLine.Work(var work)
+                                                && work.session()))
+                                .findFirst()
+                                .orElse(total);
+        List<Phrase> parts =
+                switch (first) {
+                    case ActivityLine.Work(var work) ->
+                            List.of(
+                                    work.title(),
+                                    count > 1
+                                            ? Phrase.of("activity.more", count - 1)
+                                            : work.detail());
+                    case ActivityLine.Event(var event) ->
+                            List.of(new Phrase.Moment(event.at()), event.what(), event.detail());
+                    case ActivityLine.Quiet(var sentence) -> List.of(sentence);
+                };
+        summary.setText(
+                parts.stream()
+                        .flatMap(part -> messages.text(part).lines().limit(1))
+                        .collect(Collectors.joining(" · ")));
+        ToneStyle.paint(
+                summary,
+                first instanceof ActivityLine.Event(var event) ? event.tone() : Tone.NEUTRAL);
+        Widgets.show(progress, first instanceof ActivityLine.Work);
+        progress.setProgress(
+                first instanceof ActivityLine.Work(var work)
+                        ? work.share().orElse(ProgressBar.INDETERMINATE_PROGRESS)
+                        : 0);
     }
 
     /// Replaces only the changed lines if their number is the same, so that the list keeps its

@@ -72,7 +72,7 @@ final class PageBook {
                     entity.ifPresent(this::openPlain);
             case Subject other when other.all().size() > 1 || ResourceViews.of(other).isPresent() ->
                     openPlain(other);
-            default -> openNothing();
+            default -> reader = _ -> {};
         }
         entity.ifPresent(this::addTabs);
         refresh();
@@ -155,11 +155,6 @@ final class PageBook {
                 image ->
                         PlainPages.of(entity, image)
                                 .ifPresentOrElse(controller::show, () -> forget(image));
-    }
-
-    private void openNothing() {
-        place.add(Screens.INSPECTOR_NOTHING.open(messages));
-        reader = _ -> {};
     }
 
     private void forget(ClusterImage image) {

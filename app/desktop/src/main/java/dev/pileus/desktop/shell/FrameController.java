@@ -9,23 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
-import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
-import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 /// Lays out the main window: notices, current view, inspector and activity pane.
 final class FrameController {
-    private static final double NARROW = 1280;
 
     /// Height in pixels of the empty margin below the entries of the welcome page.
     private static final double WELCOME_MARGIN = 76;
@@ -41,12 +36,14 @@ final class FrameController {
     @FXML private SplitPane across;
     @FXML private SplitPane down;
     @FXML private StackPane centre;
+    @FXML private VBox tabbed;
     @FXML private StackPane view;
     @FXML private StackPane activity;
     @FXML private StackPane inspector;
 
     private EdgePane right;
     private EdgePane bottom;
+    private InspectorDock dock;
 
     /// Creates the controller of the main window's layout.
     ///
@@ -62,13 +59,15 @@ final class FrameController {
     void initialize() {
         right = new EdgePane(across, inspector, begin.inspectorWidth());
         bottom = new EdgePane(down, activity, begin.activityHeight());
+        dock = new InspectorDock(right, view, lifetime);
+        tabbed.getChildren().addFirst(new ViewTabs(shell.views(), messages, lifetime));
         lifetime.follow(shell.views().shown(), this::show);
         fill(inspector, shell.inspector());
         fill(activity, shell.activity());
         lifetime.follow(shell.inspectorOpen(), _ -> showInspector());
         lifetime.follow(shell.inspectorNeeded(), _ -> showInspector());
         lifetime.follow(shell.selection().entity(), _ -> showInspector());
-        lifetime.follow(root.widthProperty(), _ -> showInspector());
+
         lifetime.follow(shell.activity(), content -> bottom.show(content.isPresent()));
         lifetime.follow(shell.activityOpen(), open -> bottom.fold(!open));
         var notices =
@@ -113,13 +112,11 @@ final class FrameController {
                 shell.activityOpen().get());
     }
 
-    /// Shows the inspector if it is open, except in a narrow window without a selection.
+    /// Shows the inspector while something is selected, unless the user has closed it.
     private void showInspector() {
-        boolean narrow = root.getWidth() > 0 && root.getWidth() < NARROW;
+
         boolean empty = shell.selection().entity().get().isEmpty();
-        right.show(
-                shell.inspectorNeeded().get()
-                        || (shell.inspectorOpen().get() && !(narrow && empty)));
+        dock.show(shell.inspectorNeeded().get() || (shell.inspectorOpen().get() && !empty));
     }
 
     private void show(Optional<View> wanted) {
@@ -166,97 +163,6 @@ final class FrameController {
             stay = house.child();
             place.clear();
             next.ifPresent(content -> place.add(content.open(messages, stay)));
-        }
-    }
-
-    /// A pane at the right or lower edge of a [SplitPane]. Keeps its size in pixels, whereas a
-    /// split pane keeps divider positions as fractions.
-    private static final class EdgePane {
-        /// Height in pixels of the folded pane: enough for its title.
-        private static final double FOLDED = 44;
-
-        private final SplitPane split;
-        private final Region pane;
-        private double size;
-        private boolean placed;
-        private boolean folded;
-
-        /// Wraps the inspector or activity pane, and hides it until [#show] is called.
-        EdgePane(SplitPane split, Region pane, double size) {
-            this.split = split;
-            this.pane = pane;
-            this.size = size;
-            split.getItems().remove(pane);
-        }
-
-        /// Returns the inspector's width or the activity pane's height in pixels; while the pane is
-        /// hidden or folded, the size that will be restored.
-        double size() {
-            if (!placed || folded) {
-                return size;
-            }
-            return isAcross() ? pane.getWidth() : pane.getHeight();
-        }
-
-        void show(boolean wanted) {
-            var items = split.getItems();
-            if (wanted == items.contains(pane)) {
-                return;
-            }
-            if (wanted) {
-                items.add(pane);
-                placeWhenMeasured();
-            } else {
-                size = size();
-                placed = false;
-                items.remove(pane);
-            }
-        }
-
-        /// Collapses a pane at the lower edge to its title, or expands it again.
-        void fold(boolean wanted) {
-            size = size();
-            folded = wanted;
-            pane.setMaxHeight(wanted ? FOLDED : Double.MAX_VALUE);
-            if (placed) {
-                place();
-            }
-        }
-
-        private void placeWhenMeasured() {
-            if (length().get() > 0) {
-                place();
-                return;
-            }
-            length().addListener(
-                            new ChangeListener<Number>() {
-                                @Override
-                                public void changed(
-                                        ObservableValue<? extends Number> length,
-                                        Number before,
-                                        Number now) {
-                                    length.removeListener(this);
-                                    place();
-                                }
-                            });
-        }
-
-        private void place() {
-            if (!isAcross() && size == PaneSizes.USUAL.activityHeight()) {
-                // Limits the activity pane's default height to a quarter, or a low window would
-                // leave too little room for the view.
-                size = Math.min(size, length().get() / 4);
-            }
-            split.setDividerPosition(0, 1 - (folded ? FOLDED : size) / length().get());
-            placed = true;
-        }
-
-        private ReadOnlyDoubleProperty length() {
-            return isAcross() ? split.widthProperty() : split.heightProperty();
-        }
-
-        private boolean isAcross() {
-            return split.getOrientation() == Orientation.HORIZONTAL;
         }
     }
 }

@@ -125,7 +125,7 @@ final class MacMenuBar {
     private List<MenuItem> view(Messages messages) {
         var items = new ArrayList<MenuItem>();
         if (shell.clusters().open().get().isPresent()) {
-            for (var view : shell.views().all()) {
+            for (var view : shell.views().entries()) {
                 int index = items.size();
                 var item = item(messages.text(view.title()), () -> keys.showsView(index));
                 if (index < NUMBERED_VIEWS) {

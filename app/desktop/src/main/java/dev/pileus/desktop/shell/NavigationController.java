@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -46,7 +47,7 @@ final class NavigationController {
         drawn = lifetime.child();
         root.getChildren().clear();
         boolean above = false;
-        for (var view : views.all()) {
+        for (var view : views.entries()) {
             if (above && view.place().belowTheLine()) {
                 root.getChildren().add(new Separator());
             }
@@ -64,7 +65,8 @@ final class NavigationController {
         silent.setMinWidth(Label.USE_PREF_SIZE);
         drawn.follow(view.badge(), badge -> show(badge, count, silent));
         var icon = Icons.of(view.icon());
-        var line = new HBox(10, icon, name, new HBox(6, silent, count));
+        var line = new HBox(2, icon, name, new HBox(6, silent, count));
+        HBox.setMargin(icon, new Insets(0, 6, 0, 0));
         count.setMaxHeight(Double.MAX_VALUE);
         line.setFillHeight(false);
         line.setAlignment(Pos.CENTER_LEFT);
@@ -77,7 +79,9 @@ final class NavigationController {
         button.setOnAction(_ -> views.show(view.place()));
         drawn.follow(
                 views.shown(),
-                shown -> button.pseudoClassStateChanged(CHOSEN, shown.equals(Optional.of(view))));
+                shown ->
+                        button.pseudoClassStateChanged(
+                                CHOSEN, shown.map(views::entryOf).equals(Optional.of(view))));
         return button;
     }
 

@@ -61,7 +61,7 @@ public final class Shell {
     private final UnfinishedWork unfinished = new UnfinishedWork(dialog);
     private final BooleanProperty inspectorOpen = new SimpleBooleanProperty(true);
     private final BooleanProperty inspectorNeeded = new SimpleBooleanProperty();
-    private final BooleanProperty activityOpen = new SimpleBooleanProperty(true);
+    private final BooleanProperty activityOpen = new SimpleBooleanProperty();
     private final NoticeBoard noticeBoard = new NoticeBoard();
     private final ObservableList<WindowNotice> notices = noticeBoard.all();
     private final ObjectProperty<List<String>> silentMembers =

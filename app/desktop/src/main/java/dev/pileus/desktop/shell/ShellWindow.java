@@ -33,9 +33,6 @@ public final class ShellWindow {
 
     private static final double LEAST_HEIGHT = 560;
 
-    /// Up to this height the first window folds its activity pane, to leave room for the map.
-    private static final double LOW_HEIGHT = 720;
-
     private final Shell shell;
     private final Settings settings;
     private final Stage stage;
@@ -66,11 +63,7 @@ public final class ShellWindow {
 
     /// Opens the window at its saved position and size, fitted to the screen.
     public void open() {
-        var place = settings.read("window", WindowPlace.class, WindowPlace.USUAL);
-        place.apply(stage);
-        if (place.equals(WindowPlace.USUAL) && stage.getHeight() <= LOW_HEIGHT) {
-            shell.activityOpen().set(false);
-        }
+        settings.read("window", WindowPlace.class, WindowPlace.USUAL).apply(stage);
         show();
     }
 
@@ -171,7 +164,7 @@ public final class ShellWindow {
             boolean inspectorOpen,
             double activityHeight,
             boolean activityOpen) {
-        static final PaneSizes USUAL = new PaneSizes(340, true, 206, true);
+        static final PaneSizes USUAL = new PaneSizes(340, true, 206, false);
     }
 
     /// Sizes a dialog's scroll pane to its content, so that it scrolls only if the window is too

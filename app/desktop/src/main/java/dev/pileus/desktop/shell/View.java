@@ -31,6 +31,16 @@ public record View(
         WARNINGS,
         SETTINGS;
 
+        /// Returns the view in whose navigation entry this one is a tab; itself if it has an entry.
+        Place parent() {
+            return switch (this) {
+                case ACLS -> NETWORKS;
+                case WARNINGS -> HEALTH;
+                case OPERATIONS -> HISTORY;
+                default -> this;
+            };
+        }
+
         /// Returns whether the navigation lists the view below the separator, among the views of
         /// cluster internals.
         boolean belowTheLine() {

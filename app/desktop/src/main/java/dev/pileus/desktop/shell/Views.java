@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -38,6 +39,21 @@ public final class Views {
     /// Returns an unmodifiable live list of the views, in navigation order.
     public ObservableList<View> all() {
         return readOnly;
+    }
+
+    /// Returns the views that the navigation lists.
+    List<View> entries() {
+        return all.stream().filter(view -> entryOf(view).equals(view)).toList();
+    }
+
+    /// Returns the navigation entry that leads to a view: its parent if registered, else itself.
+    View entryOf(View view) {
+        return at(view.place().parent()).orElse(view);
+    }
+
+    /// Returns the views that share a navigation entry with a view, including it.
+    List<View> tabsOf(View view) {
+        return all.stream().filter(other -> entryOf(other).equals(entryOf(view))).toList();
     }
 
     public ReadOnlyObjectProperty<Optional<View>> shown() {

@@ -96,7 +96,7 @@ final class WindowKeys {
     }
 
     boolean showsView(int index) {
-        var views = shell.views().all();
+        var views = shell.views().entries();
         if (index < 0 || index >= views.size()) {
             return false;
         }

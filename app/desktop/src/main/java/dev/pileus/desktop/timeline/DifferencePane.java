@@ -41,9 +41,7 @@ record DifferencePane(SliderState state) implements Content {
                                     : messages.text("timeline.pane.count", changes.size()));
                     note.setText(
                             changes.isEmpty()
-                                    ? shown.map(Shown::words)
-                                            .map(messages::text)
-                                            .orElse(messages.text("timeline.pane.note"))
+                                    ? shown.map(Shown::words).map(messages::text).orElse("")
                                     : messages.text("timeline.pane.net"));
                     list.setVisible(!changes.isEmpty());
                     list.getItems().setAll(changes);

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,12 @@ class ActivityIT {
     private final SampleConsole console = SampleConsole.usual(settings);
 
     private volatile boolean readOnly;
+
+    @BeforeEach
+    void openActivity() {
+        Desktop.act(() -> console.shell().activityOpen().set(true));
+        Desktop.settle();
+    }
 
     @AfterEach
     void close() {
@@ -205,13 +212,22 @@ class ActivityIT {
     }
 
     @Test
-    void foldsToItsTitle() {
+    void foldsToOneLineWithTheRunningWorkOrElseTheLastEvent() {
         SampleActivity.in(console.activity());
         Desktop.act(() -> console.shell().activityOpen().set(false));
         Desktop.settle();
         console.photograph("activity-folded");
 
-        assertThat(console.says("Restoring node2")).isFalse();
-        assertThat(console.says("Operations 2 · Events")).isTrue();
+        assertThat(console.shows(".activity-list")).isFalse();
+        assertThat(console.says("Restoring node2 · 1 more running")).isTrue();
+        assertThat(console.shows("#activity-progress")).isTrue();
+
+        Desktop.act(console.activity().work()::clear);
+        var last = console.activity().events().getFirst().what();
+        assertThat(console.says(console.shell().messages().get().text(last))).isTrue();
+        assertThat(console.shows("#activity-progress")).isFalse();
+
+        console.click("#activity-summary");
+        assertThat(console.shows(".activity-list")).isTrue();
     }
 }

@@ -159,6 +159,7 @@ class HistoryViewIT {
     void reportsADamagedFileOnceAndListsRecentChanges() throws Exception {
         var history = open();
         Desktop.act(() -> console.shell().inspector().set(Optional.of(new RecentChanges(history))));
+        Desktop.act(() -> console.shell().inspectorNeeded().set(true));
         console.awaitSaid("Starting web-03 failed: Failed to start device");
         Files.writeString(store.path(), "damaged ".repeat(100));
         happen("instance-stopped", "/1.0/instances/web-01", "root");

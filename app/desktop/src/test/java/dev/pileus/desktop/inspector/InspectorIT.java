@@ -30,8 +30,8 @@ class InspectorIT {
     }
 
     @Test
-    void saysThatNothingIsSelected() {
-        assertThat(console.says("Nothing selected")).isTrue();
+    void isAbsentWhileNothingIsSelected() {
+        assertThat(console.shows(".inspector-place")).isFalse();
     }
 
     @Test
@@ -128,7 +128,7 @@ class InspectorIT {
 
         console.show(SampleCluster.with(List.of()));
 
-        assertThat(console.says("Nothing selected")).isTrue();
+        assertThat(console.shows(".inspector-place")).isFalse();
     }
 
     private void select(Entity entity) {

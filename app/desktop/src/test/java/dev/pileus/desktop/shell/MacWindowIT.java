@@ -99,12 +99,12 @@ class MacWindowIT {
     @Test
     void aShortcutActsOnceAndNotUnderADialog() {
         command(KeyCode.J);
-        assertThat(FxThread.ask(shell.activityOpen()::get)).isFalse();
+        assertThat(FxThread.ask(shell.activityOpen()::get)).isTrue();
 
         Desktop.act(() -> shell.showGuide("map.md"));
         command(KeyCode.J);
 
-        assertThat(FxThread.ask(shell.activityOpen()::get)).isFalse();
+        assertThat(FxThread.ask(shell.activityOpen()::get)).isTrue();
         assertThat(open("Cluster")).isNotEmpty().allMatch(MenuItem::isDisable);
         Desktop.act(shell::closeDialog);
         assertThat(open("Cluster").getFirst().isDisable()).isFalse();

@@ -19,6 +19,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,12 @@ class NoticesIT {
     @TempDir private static Path settings;
 
     private final SampleConsole console = SampleConsole.usual(settings);
+
+    @BeforeEach
+    void openActivity() {
+        Desktop.act(() -> console.shell().activityOpen().set(true));
+        Desktop.settle();
+    }
 
     @AfterEach
     void close() {
