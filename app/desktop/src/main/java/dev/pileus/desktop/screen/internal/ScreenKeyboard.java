@@ -64,7 +64,6 @@ final class ScreenKeyboard implements ScreenKeys.Target {
     @Override
     public void type(Keystroke stroke) {
         if (!isPasting()) {
-            toolbar.clearWarning();
             input.type(stroke);
         } else if (stroke.key() == ScanCodes.ESCAPE) {
             stopPasting();

@@ -9,6 +9,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import javafx.animation.PauseTransition;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -21,6 +22,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.layout.FlowPane;
+import javafx.util.Duration;
 
 /// The controls above the guest's picture, and the line of hints and warnings below it.
 final class ScreenToolbar {
@@ -34,8 +36,9 @@ final class ScreenToolbar {
     private final ComboBox<GuestLayout> layout = new ComboBox<>();
     private final CheckBox actualSize = new CheckBox();
     private final Label status = Widgets.wrapped("", "screen-status");
-    private Optional<ScreenKeyboard> keyboard = Optional.empty();
+    private final PauseTransition warningShown = new PauseTransition(Duration.seconds(15));
     private final Runnable refocus;
+    private Optional<ScreenKeyboard> keyboard = Optional.empty();
     private Optional<Phrase> warning = Optional.empty();
     private String hint = "";
 
@@ -63,6 +66,7 @@ final class ScreenToolbar {
         keys.setText(messages.text("screen.keys"));
         actualSize.setId("screen-actual-size");
         actualSize.setText(messages.text("screen.actualSize"));
+        warningShown.setOnFinished(_ -> clearWarning());
         offerLayouts(settings);
         attach(Optional.empty());
     }
@@ -163,13 +167,15 @@ final class ScreenToolbar {
         showStatus();
     }
 
-    /// Shows a warning in place of the hint.
+    /// Shows a warning in place of the hint for a while, also if the user types on.
     void warn(Phrase text) {
         warning = Optional.of(text);
+        warningShown.playFromStart();
         showStatus();
     }
 
     void clearWarning() {
+        warningShown.stop();
         warning = Optional.empty();
         showStatus();
     }

@@ -111,6 +111,8 @@ class ScreenPaneIT {
         robot.release(KeyCode.CONTROL);
 
         paste("rm -r /tmp/é");
+        robot.type(KeyCode.B);
+        assertInput("+b -b");
         assertThat(text("#screen-status")).contains("Nothing was typed", "U+00E9");
         paste("@\r\n");
         assertInput("+shift +2 -2 -shift +ret -ret");
