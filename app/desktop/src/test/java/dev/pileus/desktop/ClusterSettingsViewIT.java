@@ -82,7 +82,7 @@ class ClusterSettingsViewIT {
         window.type("#setting-cluster-images_minimal_replica", "1");
         Desktop.photograph(window.scene(), "settings-images");
         Desktop.act(() -> window.console().shell().unfinished().beforeSwitching(() -> {}));
-        window.awaitSaid("Unsaved cluster settings are lost.");
+        window.awaitSaid("Unsaved cluster settings will be lost.");
         window.click("#unfinished-stay");
         window.click("#settings-discard");
         window.click("#unfinished-leave");

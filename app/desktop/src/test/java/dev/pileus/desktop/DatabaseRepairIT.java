@@ -119,7 +119,7 @@ class DatabaseRepairIT {
             window.photographInAllLooks("repair-leftover");
             // it is what to do here
             window.click("#wizard-next");
-            window.awaitSaid("The database no longer counts it.");
+            window.awaitSaid("The database will no longer count it.");
             window.click("#plan-cancel");
             window.click("#wizard-cancel");
             assertThat(incus.client("admin", "cluster", "list-database")).contains(left);
@@ -235,7 +235,7 @@ class DatabaseRepairIT {
         } else {
             window.click("#repair-survivor");
             window.click("#wizard-next");
-            window.awaitSaid("becomes that of the whole cluster.");
+            window.awaitSaid("will become that of the whole cluster.");
             window.photograph("repair-plan-" + product);
             window.click("#plan-acknowledgement");
             window.click("#plan-cancel");

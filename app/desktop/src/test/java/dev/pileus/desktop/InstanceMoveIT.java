@@ -123,7 +123,7 @@ class InstanceMoveIT {
                     window,
                     cluster,
                     "move-refused-",
-                    () -> window.awaitSaid("The device data (c1) does not move"));
+                    () -> window.awaitSaid("The device data (c1) will not move"));
             Files.deleteIfExists(inTheWay);
             window.dismissNotices();
 

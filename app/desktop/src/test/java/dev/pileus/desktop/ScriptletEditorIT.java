@@ -81,7 +81,7 @@ class ScriptletEditorIT {
             Desktop.photograph(window.scene(), "placement-error");
 
             write(window, HEAD + "\n    log_info(request.reason)\n    fail('no room')");
-            window.awaitSaid("fails for build-7 (line 3: fail: no room)");
+            window.awaitSaid("will fail for build-7 (line 3: fail: no room)");
             assertThat(FxThread.ask(() -> ((TextArea) window.node("#placement-log")).getText()))
                     .isEqualTo("INFO  build-7  line 2: evacuation");
             Desktop.photograph(window.scene(), "placement-failure");
@@ -103,7 +103,7 @@ class ScriptletEditorIT {
             window.click("#placement-remove");
             window.awaitSaid("No scriptlet.");
             window.click("#settings-review");
-            window.awaitSaid("The placement scriptlet is removed.");
+            window.awaitSaid("The placement scriptlet will be removed.");
         }
     }
 

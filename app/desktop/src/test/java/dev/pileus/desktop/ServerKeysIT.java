@@ -83,7 +83,7 @@ class ServerKeysIT {
         try (var window = open(incus)) {
             window.act("member.edit", new Entity.Member("m3"));
             window.click("#member-role-database-client");
-            window.awaitSaid("The database moves away from m3.");
+            window.awaitSaid("The database will move away from m3.");
             window.photograph("member-roles");
 
             window.click("#wizard-next");

@@ -89,7 +89,7 @@ class VolumesIT {
             window.dismissNotices();
             window.pick("#volume-data", "menu-volume-revert");
             window.click("#wizard-next");
-            window.awaitSaid("All changes since the snapshot are lost.");
+            window.awaitSaid("All changes since the snapshot will be lost.");
             window.click("#plan-run");
             window.awaitNotice("Restored “data” to the snapshot “before”.");
             assertThat(cluster.client("storage", "volume", "get", "default", "data", "user.note"))

@@ -183,7 +183,7 @@ class MemberPlansIT {
         show(removal("node6", volume("data", "node6")));
         window.photograph("plan-forget");
         assertThat(window.says("default/data")).isTrue();
-        assertThat(window.says("The 5 instances on node6 are lost.")).isTrue();
+        assertThat(window.says("The 5 instances on node6 will be lost.")).isTrue();
         assertThat(window.says("The image debian/12 has no copy elsewhere.")).isTrue();
         assertThat(window.button("#plan-run").isDisabled()).isTrue();
 

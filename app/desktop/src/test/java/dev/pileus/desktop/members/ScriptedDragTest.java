@@ -21,9 +21,9 @@ class ScriptedDragTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "set_target(\"node1\")|2 instances move (2 → node1)",
+                "set_target(\"node1\")|2 instances will move (2 → node1)",
                 "fail()|would fail: the placement scriptlet fails for a",
-                "get_cluster_member_state(\"node1\")|2 instances move (2 → not predictable)"
+                "get_cluster_member_state(\"node1\")|2 instances will move (2 → not predictable)"
             })
     void summarizesWhatTheScriptletDoes(String body, String sentence) {
         var image =

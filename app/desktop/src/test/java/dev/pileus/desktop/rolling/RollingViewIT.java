@@ -138,7 +138,7 @@ class RollingViewIT {
         console.awaitSaid("Skip “Reboot”");
         console.photograph("rolling-paused");
         console.click("#rolling-retry");
-        console.awaitSaid("runs once more on node3");
+        console.awaitSaid("will run once more on node3");
         assertThat(control.calls).isEmpty();
         console.click("#rolling-confirm");
         window.awaitCalls("RETRY REBOOT [node3]");

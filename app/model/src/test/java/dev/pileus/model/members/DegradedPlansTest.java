@@ -190,7 +190,7 @@ class DegradedPlansTest {
                 arguments(
                         evacuation(withDeadInMaintenance(), "m2"),
                         Tone.CAUTION,
-                        "Quorum stays 2 of 3; if m2 goes down afterwards, the database stops"),
+                        "Quorum will stay 2 of 3; if m2 goes down afterwards, the database will stop"),
                 arguments(
                         evacuation(three().justSilent("m3"), "m2"),
                         Tone.CAUTION,
@@ -199,23 +199,22 @@ class DegradedPlansTest {
                         evacuation(three().namesLeader("m3", "m3"), "m2"),
                         Tone.CAUTION,
                         "not known"),
-                arguments(
-                        removal(five(), "m2"), Tone.OK, "3 voters and survives 1 failure, as now"),
+                arguments(removal(five(), "m2"), Tone.OK, "3 voters and survive 1 failure, as now"),
                 arguments(
                         removal(
                                 five().member("m4", "roles", clients)
                                         .member("m5", "roles", clients),
                                 "m2"),
                         Tone.CAUTION,
-                        "2 voters and survives no failure"),
+                        "2 voters and survive no failure"),
                 arguments(
                         removal(five().status("Evacuated", "m4", "m5").silent("m4", "m5"), "m2"),
                         Tone.CAUTION,
-                        "2 voters and survives no failure"),
+                        "2 voters and survive no failure"),
                 arguments(
                         removal(withDeadInMaintenance(), "m3"),
                         Tone.CAUTION,
-                        "1 voter and survives no failure."));
+                        "1 voter and survive no failure."));
     }
 
     @ParameterizedTest(name = "{2}")

@@ -66,9 +66,9 @@ class RoleEffectTest {
     @Test
     void thirdControlPlaneMemberMovesTheDatabase() {
         assertThat(effect(cluster(Software.LXD_6_9), Map.of("a", PLANE, "b", PLANE, "d", PLANE)))
-                .isEqualTo("CAUTION The database moves away from c.");
+                .isEqualTo("CAUTION The database will move away from c.");
         assertThat(effect(cluster(Software.LXD_6_9), Map.of("a", PLANE, "b", PLANE, "c", PLANE)))
-                .startsWith("CAUTION From now on");
+                .startsWith("CAUTION Afterwards, only");
     }
 
     @Test
@@ -86,7 +86,7 @@ class RoleEffectTest {
     void voterThatBecomesAClientLeavesTheDatabase() {
         assertThat(effect(cluster(Software.INCUS_NEWEST), Map.of("d", CLIENT))).isEmpty();
         assertThat(effect(cluster(Software.INCUS_NEWEST), Map.of("b", CLIENT)))
-                .isEqualTo("CAUTION The database moves away from b.");
+                .isEqualTo("CAUTION The database will move away from b.");
     }
 
     @Test

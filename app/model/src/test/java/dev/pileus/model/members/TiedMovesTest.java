@@ -46,7 +46,7 @@ class TiedMovesTest {
         var move = move(scene(withVolumeOn("local")));
 
         assertThat(cautions(move))
-                .containsExactly("The device data (web) does not move with the instance.");
+                .containsExactly("The device data (web) will not move with the instance.");
         assertThat(move.isNoticed()).isTrue();
         assertThat(move.obstacles()).isEmpty();
     }
@@ -60,7 +60,7 @@ class TiedMovesTest {
 
         assertThat(cautions(move(scene(guest))))
                 .containsExactly(
-                        "The devices logs (web), card (web) do not move with their instances.");
+                        "The devices logs (web), card (web) will not move with their instances.");
     }
 
     @Test

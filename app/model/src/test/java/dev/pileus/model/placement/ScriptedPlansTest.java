@@ -113,7 +113,7 @@ class ScriptedPlansTest {
 
         assertThat(targets(image)).containsOnly(new Probably("m3"));
         assertThat(cautions(image))
-                .contains("not certain where the scriptlet sends a, b, c", "free memory");
+                .contains("not certain where the scriptlet will send a, b, c", "free memory");
     }
 
     @Test
@@ -184,7 +184,8 @@ class ScriptedPlansTest {
 
         assertThat(targets(image))
                 .containsExactly(new MovesTo("m3"), new ScriptletFails(), new MovesTo("m3"));
-        assertThat(cautions(image)).contains("still handles the other", "until you start them: b.");
+        assertThat(cautions(image))
+                .contains("will still handle the other", "until you start them: b.");
     }
 
     @Test
@@ -194,7 +195,7 @@ class ScriptedPlansTest {
         assertThat(targets(image))
                 .containsExactly(new MovesTo("m3"), new ScriptletFails(), new NotReached());
         assertThat(cautions(image))
-                .contains("fails for b (line 3: fail: not b)", "until you start them: b, c");
+                .contains("will fail for b (line 3: fail: not b)", "until you start them: b, c");
         assertThat(SafeToReboot.of(image, "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
     }
 
@@ -313,7 +314,7 @@ class ScriptedPlansTest {
                         ENGLISH.text(
                                 CreationTexts.of(placement.ofNew("default", instance, "m2", ""))
                                         .sentences()))
-                .contains("refuses this instance (line 3: Invalid member name: m1)");
+                .contains("will refuse this instance (line 3: Invalid member name: m1)");
     }
 
     @Test
@@ -323,7 +324,7 @@ class ScriptedPlansTest {
         assertThat(move(image, "a").cautions()).isEmpty();
         assertThat(move(image, "b").cautions())
                 .extracting(remark -> ENGLISH.text(remark.headline()))
-                .containsExactly("The placement scriptlet fails for b (line 3: fail: not b).");
+                .containsExactly("The placement scriptlet will fail for b (line 3: fail: not b).");
     }
 
     private static PlannedChange move(ClusterImage image, String name) {

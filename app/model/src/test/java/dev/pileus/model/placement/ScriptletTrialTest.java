@@ -174,7 +174,7 @@ class ScriptletTrialTest {
         var plan = save(image(scene(Software.PILEUS), script("pass")), "");
 
         assertThat(plan.obstacles()).isEmpty();
-        assertThat(text(plan.cautions())).contains("is removed");
+        assertThat(text(plan.cautions())).contains("will be removed");
     }
 
     private static Scene scene(Software software) {

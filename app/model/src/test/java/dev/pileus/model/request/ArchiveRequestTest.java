@@ -49,7 +49,7 @@ class ArchiveRequestTest {
                         .steps("web | Save | snapshots.schedule=0 2 * * *")
                         .commands("incus config set web 'snapshots.schedule=0 2 * * *'")
                         .cautions(
-                                "Without an expiry, scheduled snapshots are never deleted, and can fill the pool.")
+                                "Without an expiry, scheduled snapshots will never be deleted, and can fill the pool.")
                         .result("Saved the snapshot schedule of web."),
                 planning(new ScheduleRequest(WEB, Map.of("security.privileged", "true")), IMAGE)
                         .steps("web | Save | security.privileged=true")

@@ -145,7 +145,7 @@ class CertificateRequestTest {
         return PlanCase.planning(request(next), incus().image())
                 .in(context(now))
                 .steps(
-                        "%s | Replace with %s | Other clients must accept the new certificate"
+                        "%s | Replace with %s | Other clients will have to accept the new certificate"
                                 .formatted(BEFORE.shortForm(), next.fingerprint().shortForm()))
                 .result("The cluster certificate is replaced.");
     }

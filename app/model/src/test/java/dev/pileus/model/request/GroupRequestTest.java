@@ -52,7 +52,7 @@ class GroupRequestTest {
                                 "incus cluster group remove m1 fast")
                         .result("Changed the group “fast”: name gpu → fast · members + m3 − m1."),
                 planning(new GroupRequest.Delete("gpu"), gpu(incus()))
-                        .steps("gpu | Delete | m2: moves to the group “default”")
+                        .steps("gpu | Delete | m2: will move to the group “default”")
                         .commands(
                                 "incus cluster group remove m1 gpu",
                                 "incus cluster group assign m2 default",

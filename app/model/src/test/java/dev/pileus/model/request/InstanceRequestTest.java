@@ -132,7 +132,8 @@ class InstanceRequestTest {
                         .steps("web | Delete")
                         .commands("incus delete web")
                         .destructive()
-                        .cautions("This dependent volume is deleted together with web: fast/data.")
+                        .cautions(
+                                "This dependent volume will be deleted together with web: fast/data.")
                         .result("web is deleted."),
                 planning(new InstanceRequest.Rename(WEB, "www"), INCUS)
                         .in(PlanningContext.of("eu"))
@@ -159,7 +160,7 @@ class InstanceRequestTest {
                         .commands("incus snapshot restore web s1")
                         .destructive()
                         .cautions(
-                                "This dependent volume also goes back to “s1”, and later changes are lost: fast/data.")
+                                "This dependent volume will also go back to “s1”, and later changes will be lost: fast/data.")
                         .result("Restored web to the snapshot “s1”."),
                 planning(new InstanceRequest.DeleteSnapshot(WEB, "s1"), LXD)
                         .steps("web | Delete | s1")
@@ -171,7 +172,7 @@ class InstanceRequestTest {
                         .commands("incus snapshot delete web s1")
                         .destructive()
                         .cautions(
-                                "The snapshot “s1” of this dependent volume is deleted too: fast/data.")
+                                "The snapshot “s1” of this dependent volume will be deleted too: fast/data.")
                         .result("The snapshot “s1” of web is deleted."));
     }
 

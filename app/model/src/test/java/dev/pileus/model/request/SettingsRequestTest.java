@@ -81,9 +81,9 @@ class SettingsRequestTest {
     @ParameterizedTest
     @CsvSource({
         "m2, core.https_address, This can cut the console and all other clients off.",
-        "'', authorization.scriptlet, This changes who may do what.",
-        "'', oidc.issuer, This changes who can log in.",
-        "'', openfga.api.url, This changes who may do what.",
+        "'', authorization.scriptlet, This will change who may do what.",
+        "'', oidc.issuer, This will change who can log in.",
+        "'', openfga.api.url, This will change who may do what.",
         "'', acme.domain, The server may replace its certificate."
     })
     void asksBeforeALockOut(String member, String key, String caution) {

@@ -143,8 +143,8 @@ class SharedEditTest {
                 .endsWith(
                         "inherits may have the network interface eth0 detached and replaced",
                         "plain will lose the network interface eth0",
-                        "overridden is not affected",
-                        "own is not affected");
+                        "overridden will not be affected",
+                        "own will not be affected");
     }
 
     @Test

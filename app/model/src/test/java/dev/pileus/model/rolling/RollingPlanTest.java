@@ -81,7 +81,7 @@ class RollingPlanTest {
         assertThat(plan.turns())
                 .extracting(RollingPlan.Turn::members)
                 .containsExactly(List.of("m5"), List.of("m4", "m2"), List.of("m3"), List.of("m1"));
-        assertThat(FakeConsole.texts(plan.notes())).contains("rack do not all go together");
+        assertThat(FakeConsole.texts(plan.notes())).contains("rack will not all go together");
     }
 
     @Test

@@ -46,9 +46,9 @@ class RollingStartsTest {
 
         assertThat(FakeConsole.texts(plan().cautions()))
                 .contains(
-                        "2 instances restart twice",
+                        "2 instances will restart twice",
                         ": web1, web2.",
-                        "1 instance restarts at least once: visitor.");
+                        "1 instance will restart at least once: visitor.");
     }
 
     private RollingPlan plan() {

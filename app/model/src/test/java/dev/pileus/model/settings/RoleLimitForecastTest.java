@@ -25,7 +25,7 @@ class RoleLimitForecastTest {
         assertThat(said(forecast))
                 .singleElement()
                 .asString()
-                .contains("survives 2 failures", "m4, m5 become voters.");
+                .contains("survive 2 failures", "m4, m5 will become voters.");
     }
 
     @Test
@@ -33,7 +33,7 @@ class RoleLimitForecastTest {
         var forecast = RoleLimitForecast.of(incus7(6).image(), 5, 2);
 
         assertThat(roles(forecast).subList(3, 6)).containsOnly("unknown: voter or stand-by");
-        assertThat(said(forecast).getFirst()).contains("chooses 2 new voters among m4, m5, m6");
+        assertThat(said(forecast).getFirst()).contains("will choose 2 new voters among m4, m5, m6");
     }
 
     @Test

@@ -39,8 +39,8 @@ class CloudPlanTest {
         assertThat(plan.obstacles()).isEmpty();
         assertThat(texts(plan.verdicts()))
                 .containsExactly(
-                        "3 members: the database survives the failure of 1.",
-                        "Ceph keeps 3 copies on different members, and survives the failure of 1.");
+                        "3 members: the database will survive the failure of 1.",
+                        "Ceph will keep 3 copies on different members, and survive the failure of 1.");
     }
 
     @Test
