@@ -133,7 +133,14 @@ class CopyRequestTest {
                 .containsExactly("incus publish web/s1 --alias base");
     }
 
-    @Test
+    @Test void aMoveNeedsRightsInTheTargetProject() {
+ var operator = IdentityView.granting(Set.of(new Permission("project", "/1.0/projects/default", "operator")));
+ var image = Observations.add(image(scene(RUNNING)), operator);
+ var context = PlanningContext.of("");
+ assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old"))).allMatch(request -> request.plan(image, context).obstacles().isEmpty());
+ assertThat(LiveRequests.said(TO_PROJECT.plan(image, context).obstacles())).contains("can_create_instances", "shop"); }
+
+@Test
     void survivesAPlanFile(@TempDir Path folder) throws Exception {
         var image = image(scene(RUNNING));
         for (var request : List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"))) {
@@ -187,3 +194,4 @@ class CopyRequestTest {
         return plan;
     }
 }
+//imports

@@ -55,7 +55,7 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
     }
 
     /// Plans with the stock clients' own name for the server behind their socket.
-    PlannedChange plan(ChangeRequest request) {
+    PlannedChange plan(Plannable request) {
         return request.plan(image(), PlanningContext.of("local"));
     }
 
@@ -69,7 +69,7 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return outcome;
     }
 
-    Outcome run(ChangeRequest request) {
+    Outcome run(Plannable request) {
         return run(plan(request));
     }
 
@@ -78,7 +78,7 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
     }
 
     /// Gives the commands of a plan to the stock client. No argument may hold a space.
-    void type(RealCluster cluster, ChangeRequest request) {
+    void type(RealCluster cluster, Plannable request) {
         for (var line : plan(request).sheet(PlanCase.ENGLISH).commands().lines().toList()) {
             cluster.client(line.substring(line.indexOf(' ') + 1).replace("'", "").split(" "));
         }
