@@ -96,7 +96,9 @@ class CopyRequestIT {
             copySnapshot(cluster, console);
             rebuild(cluster, console);
             moveToPool(cluster, console);
-            moveToProject(cluster, console); typeCommands(cluster, console); }
+            moveToProject(cluster, console);
+            typeCommands(cluster, console);
+        }
     }
 
     private static void publish(RealCluster cluster, LiveRequests console) {
@@ -157,8 +159,10 @@ class CopyRequestIT {
         }
         cluster.client("config", "set", "old", "security.protection.delete=true");
         assertThat(failure(console, plan)).contains("changed since");
-        cluster.client("config", "unset", "old", "security.protection.delete"); attachVolume(cluster); console.run(plan);
-assertThat(cluster.client("file", "pull", "old/data/mark", "-")).contains("kept");
+        cluster.client("config", "unset", "old", "security.protection.delete");
+        attachVolume(cluster);
+        console.run(plan);
+        assertThat(cluster.client("file", "pull", "old/data/mark", "-")).contains("kept");
         assertThat(read(cluster, OLD)).isEqualTo("after");
         assertThat(get(console, OLD).setting("user.stage")).isEqualTo("before");
         assertThat(get(console, OLD).isRunning()).isTrue();
@@ -210,21 +214,30 @@ assertThat(cluster.client("file", "pull", "old/data/mark", "-")).contains("kept"
     }
 
     private static void attachVolume(RealCluster cluster) {
- cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
- var add = "config device add old data disk pool=default source=data path=/data" + (cluster instanceof IncusCluster ? " dependent=true" : "");
- cluster.client(add.split(" ", -1));
- cluster.client("exec", "old", "--", "sh", "-c", "echo kept >/data/mark"); }
+        cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
+        var add =
+                "config device add old data disk pool=default source=data path=/data"
+                        + (cluster instanceof IncusCluster ? " dependent=true" : "");
+        cluster.client(add.split(" ", -1));
+        cluster.client("exec", "old", "--", "sh", "-c", "echo kept >/data/mark");
+    }
 
-private static void typeCommands(RealCluster cluster, LiveRequests console) {
- var key = new InstanceKey("default", "after");
- console.type(cluster, new CopyRequest.Publish(key, new ImagePublication("", "typed", "Typed")));
- console.type(cluster, new CopyRequest.ToPool(key, new PoolMove("fast", NOTHING)));
- console.awaitImage(image -> image.instance(key).map(Instance::devices).equals(Optional.of(get(console, key).devices())));
- console.type(cluster, new CopyRequest.ToProject(key, new ProjectMove("shop", NOTHING)));
- assertThat(cluster.client("image", "show", "typed")).contains("description: Typed");
- assertThat(get(console, new InstanceKey("shop", "after")).devices().get("root")).containsEntry("pool", "fast"); }
+    private static void typeCommands(RealCluster cluster, LiveRequests console) {
+        var key = new InstanceKey("default", "after");
+        console.type(
+                cluster, new CopyRequest.Publish(key, new ImagePublication("", "typed", "Typed")));
+        console.type(cluster, new CopyRequest.ToPool(key, new PoolMove("fast", NOTHING)));
+        console.awaitImage(image ->
+                image.instance(key)
+                        .map(Instance::devices)
+                        .equals(Optional.of(get(console, key).devices())));
+        console.type(cluster, new CopyRequest.ToProject(key, new ProjectMove("shop", NOTHING)));
+        assertThat(cluster.client("image", "show", "typed")).contains("description: Typed");
+        assertThat(get(console, new InstanceKey("shop", "after")).devices().get("root"))
+                .containsEntry("pool", "fast");
+    }
 
-private static void assertMoved(RealCluster cluster, LiveRequests console, InstanceKey key) {
+    private static void assertMoved(RealCluster cluster, LiveRequests console, InstanceKey key) {
         var moved = get(console, key);
         assertThat(moved.isRunning()).isTrue();
         assertThat(moved.location()).isEqualTo("m2");
@@ -278,4 +291,3 @@ private static void assertMoved(RealCluster cluster, LiveRequests console, Insta
                 .strip();
     }
 }
-//imports

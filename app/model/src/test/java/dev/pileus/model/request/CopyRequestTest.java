@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.copies.internal.ImagePublication;
 import dev.pileus.model.copies.internal.MoveLosses;
@@ -20,9 +21,12 @@ import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.internal.IdentityView;
+import dev.pileus.model.store.internal.Observations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,14 +137,20 @@ class CopyRequestTest {
                 .containsExactly("incus publish web/s1 --alias base");
     }
 
-    @Test void aMoveNeedsRightsInTheTargetProject() {
- var operator = IdentityView.granting(Set.of(new Permission("project", "/1.0/projects/default", "operator")));
- var image = Observations.add(image(scene(RUNNING)), operator);
- var context = PlanningContext.of("");
- assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old"))).allMatch(request -> request.plan(image, context).obstacles().isEmpty());
- assertThat(LiveRequests.said(TO_PROJECT.plan(image, context).obstacles())).contains("can_create_instances", "shop"); }
+    @Test
+    void aMoveNeedsRightsInTheTargetProject() {
+        var operator =
+                IdentityView.granting(
+                        Set.of(new Permission("project", "/1.0/projects/default", "operator")));
+        var image = Observations.add(image(scene(RUNNING)), operator);
+        var context = PlanningContext.of("");
+        assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old")))
+                .allMatch(request -> request.plan(image, context).obstacles().isEmpty());
+        assertThat(LiveRequests.said(TO_PROJECT.plan(image, context).obstacles()))
+                .contains("can_create_instances", "shop");
+    }
 
-@Test
+    @Test
     void survivesAPlanFile(@TempDir Path folder) throws Exception {
         var image = image(scene(RUNNING));
         for (var request : List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"))) {
@@ -194,4 +204,3 @@ class CopyRequestTest {
         return plan;
     }
 }
-//imports
