@@ -15,7 +15,10 @@ import dev.pileus.testkit.RealPileus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.geometry.Point2D;
+import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,9 +59,13 @@ class InstanceMoveIT {
             window.awaitImage("c1", TIMEOUT, image -> !image.instances().isEmpty());
             robot.drag(dotOn(window, "m1"), pointOn(window, "m2"));
             window.awaitSaid("Move c1 to m2");
+            var summaries = activitySummaries(window);
             window.click("#plan-run");
             window.awaitNotice();
             assertThat(window.notices().getFirst()).isEqualTo("c1 is on m2.");
+            assertThat(summaries)
+                    .contains("Operations 1 · Events")
+                    .doesNotContain("Operations 3 · Events");
             assertThat(cluster.client("list", "-c", "nsL", "-f", "csv"))
                     .isEqualToIgnoringWhitespace("c1,RUNNING,m2");
 
@@ -76,6 +83,15 @@ class InstanceMoveIT {
             Desktop.act(() -> window.console().shell().speak(Language.JAPANESE));
             assertThat(window.texts(".plan-table", ".table-cell")).contains("c1");
         }
+    }
+
+    private static List<String> activitySummaries(LiveConsole window) {
+        var seen = new CopyOnWriteArrayList<String>();
+        Desktop.act(() ->
+                ((Label) window.node("#activity-summary"))
+                        .textProperty()
+                        .addListener((_, _, text) -> seen.add(text)));
+        return seen;
     }
 
     private void arrivesButDoesNotStart(LiveConsole window, RealCluster cluster, Path folder)

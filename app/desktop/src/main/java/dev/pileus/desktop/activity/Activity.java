@@ -5,6 +5,7 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -87,6 +88,7 @@ public final class Activity implements Content {
     /// @param mayCancel whether it can be cancelled
     /// @param session whether it lasts until a user ends it, like a terminal, and so has no
     ///   progress
+    /// @param subject what a plan changes, or the instance that an operation migrates
     public record OngoingWork(
             String id,
             Phrase title,
@@ -94,7 +96,8 @@ public final class Activity implements Content {
             OptionalDouble share,
             Optional<Duration> left,
             boolean mayCancel,
-            boolean session) {
+            boolean session,
+            Optional<Subject> subject) {
         /// Creates an entry for an operation or plan that completes without the user, unlike a
         /// terminal session.
         public OngoingWork(
@@ -104,7 +107,13 @@ public final class Activity implements Content {
                 OptionalDouble share,
                 Optional<Duration> left,
                 boolean mayCancel) {
-            this(id, title, detail, share, left, mayCancel, false);
+            this(id, title, detail, share, left, mayCancel, false, Optional.empty());
+        }
+
+        /// Returns a copy with a subject.
+        public OngoingWork about(Subject changed) {
+            return new OngoingWork(
+                    id, title, detail, share, left, mayCancel, session, Optional.of(changed));
         }
     }
 

@@ -62,19 +62,18 @@ final class ActivityController {
     private void refresh() {
 
         var lines = new ArrayList<ActivityLine>();
-        activity.plans().forEach(plan -> lines.add(new ActivityLine.Work(plan)));
-        activity.work().forEach(work -> lines.add(new ActivityLine.Work(work)));
+        var running = WorkRows.merge(activity.plans(), activity.work());
+        running.forEach(work -> lines.add(new ActivityLine.Work(work)));
         activity.events().forEach(event -> lines.add(new ActivityLine.Event(event)));
         if (lines.isEmpty()) {
             lines.add(new ActivityLine.Quiet(Phrase.of("activity.quiet")));
         }
         replace(lines);
-        summarize(lines);
+        summarize(lines, running.size());
     }
 
     /// Fills the title line. While the pane is folded, it shows running work, else the last event.
-    private void summarize(List<ActivityLine> lines) {
-        int count = activity.plans().size() + activity.work().size();
+    private void summarize(List<ActivityLine> lines, int count) {
         var total = new ActivityLine.Quiet(Phrase.of("activity.summary", count));
         var first =
                 shell.activityOpen().get()

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.activity;
 
-import dev.pileus.api.Certificate;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
@@ -17,15 +16,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 
 /// Keeps the activity pane in sync with a cluster's running operations and event history.
 public final class ActivityFeed {
     private static final int OWN_EVENTS = 200;
 
     private final Deque<RecordedEntry> own = new ArrayDeque<>();
+    private final KnownNames names = new KnownNames();
     private final Activity activity;
     private final ShownCluster cluster;
     private List<Activity.PastEvent> present = List.of();
@@ -33,7 +31,7 @@ public final class ActivityFeed {
 
     /// Creates a feed for a pane.
     ///
-    /// @param cluster supplies the trusted certificates, from which client names are taken
+    /// @param cluster supplies the names of certificates and operations
     public ActivityFeed(Activity activity, ShownCluster cluster) {
         this.activity = activity;
         this.cluster = cluster;
@@ -43,6 +41,14 @@ public final class ActivityFeed {
     public void follow(OperationBoard operations, History history, Lifetime lifetime) {
         var work = coalesced(() -> show(operations.operations()), lifetime);
         var events = coalesced(() -> showHistory(history.entries()), lifetime);
+        lifetime.follow(
+                cluster.image(),
+                image -> {
+                    names.learnOperations(image.operations());
+                    if (names.learnClients(image.certificates())) {
+                        events.run();
+                    }
+                });
         var running = operations.subscribe(_ -> work.run());
         var happened = history.subscribe(_ -> events.run());
         lifetime.atEnd(activity.events()::clear);
@@ -92,10 +98,10 @@ public final class ActivityFeed {
     /// Replaces the pane's events of this connection with the given history entries. Appending them
     /// instead would let the pane grow without limit.
     void showHistory(List<HistoryEntry> entries) {
-        var clients = Clients.of(cluster.image().get().certificates());
+
         present =
                 HistoryLine.of(entries).stream()
-                        .map(line -> HistoryTexts.row(line, clients))
+                        .map(line -> HistoryTexts.row(line, names))
                         .toList();
         showEvents();
     }
@@ -122,44 +128,6 @@ public final class ActivityFeed {
     }
 
     private void show(List<RunningOperation> rows) {
-        activity.work()
-                .setAll(
-                        rows.stream()
-                                .filter(row -> !row.stage().isOver())
-                                .map(WorkTexts::row)
-                                .toList());
-    }
-
-    /// Maps certificate fingerprints, by which servers identify a requestor, to client names.
-    record Clients(Map<String, String> names) {
-        /// Length of a fingerprint in hex digits; `SHOWN` is its abbreviated length.
-        private static final int FINGERPRINT = 64;
-
-        private static final int SHOWN = 12;
-
-        Clients {
-            names = Map.copyOf(names);
-        }
-
-        static Clients of(List<Certificate> certificates) {
-            return new Clients(
-                    certificates.stream()
-                            .filter(certificate -> !certificate.name().isBlank())
-                            .collect(
-                                    Collectors.toMap(
-                                            Certificate::fingerprint,
-                                            Certificate::name,
-                                            (first, _) -> first)));
-        }
-
-        /// Returns the certificate's name if known, else the abbreviated fingerprint. A user name
-        /// that is not a fingerprint is returned unchanged.
-        String name(String user) {
-            var known = names.get(user);
-            if (known != null) {
-                return known;
-            }
-            return user.length() == FINGERPRINT ? user.substring(0, SHOWN) : user;
-        }
+        activity.work().setAll(WorkRows.of(rows));
     }
 }

@@ -1,13 +1,13 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.desktop.activity.Activity.PastEvent;
-import dev.pileus.desktop.activity.ActivityFeed.Clients;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.EventNames;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistoryLine;
+import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
@@ -25,13 +25,15 @@ final class HistoryTexts {
 
     private HistoryTexts() {}
 
-    static PastEvent row(HistoryLine line, Clients clients) {
+    static PastEvent row(HistoryLine line, KnownNames names) {
         var entry = line.entry();
+        boolean token =
+                names.operation(entry.subject().name()).filter(KnownNames.Named::token).isPresent();
         return new PastEvent(
                 Long.toString(entry.number()),
                 entry.at(),
-                what(entry),
-                detail(line, clients),
+                token ? Phrase.of("activity.tokenEnded") : what(entry),
+                detail(line, names),
                 entry.severity().tone(),
                 problem(entry));
     }
@@ -71,9 +73,9 @@ final class HistoryTexts {
         };
     }
 
-    private static Phrase detail(HistoryLine line, Clients clients) {
+    private static Phrase detail(HistoryLine line, KnownNames names) {
         return switch (line.entry().occurrence()) {
-            case Occurrence.Told _ -> told(line, clients);
+            case Occurrence.Told(var action) -> told(action, line, names);
             case Occurrence.StatusChanged(var _, var _, var message) -> States.remark(message);
             case Occurrence.LeaderMoved(var before) -> Phrase.of("activity.led", before);
             case Occurrence.OperationFailed(var _, var error) -> Phrase.verbatim(error);
@@ -83,22 +85,35 @@ final class HistoryTexts {
     }
 
     /// Describes a lifecycle event's subject, location and requestor.
-    private static Phrase told(HistoryLine line, Clients clients) {
+    private static Phrase told(String action, HistoryLine line, KnownNames names) {
         var parts = new ArrayList<Phrase>();
-        var name = EventNames.name(line.entry().subject());
-        if (!name.isEmpty()) {
-            parts.add(Phrase.verbatim(name));
-        }
+        subject(action, line.entry().subject(), names).ifPresent(parts::add);
         if (line.locations().size() > NAMED) {
             parts.add(Phrase.of("activity.onMany", line.locations().size()));
         } else if (!line.locations().isEmpty()) {
             parts.add(Phrase.of("activity.on", String.join(", ", line.locations())));
         }
         if (!line.users().isEmpty()) {
-            var users = line.users().stream().map(clients::name).distinct().toList();
+            var users = line.users().stream().map(names::client).distinct().toList();
             parts.add(Phrase.of("activity.by", Phrase.firstOf(users, NAMED, ", ")));
         }
         return new Phrase.Joined(" · ", parts);
+    }
+
+    /// Names an event's subject. That of the cluster's own events is only a part of their URL.
+    private static Optional<Phrase> subject(
+            String action, HistorySubject subject, KnownNames names) {
+        if (action.startsWith("operation-")) {
+            return names.operation(subject.name()).map(KnownNames.Named::title);
+        }
+        var name =
+                switch (subject.kind()) {
+                    case CERTIFICATE -> names.client(subject.name());
+                    case WARNING -> "";
+                    case OTHER -> action.startsWith("cluster-") ? "" : EventNames.name(subject);
+                    default -> EventNames.name(subject);
+                };
+        return name.isEmpty() ? Optional.empty() : Optional.of(Phrase.verbatim(name));
     }
 
     private static Optional<Problem> problem(HistoryEntry entry) {

@@ -8,9 +8,14 @@ import dev.pileus.model.store.internal.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Builds the display texts of server operations.
 public final class WorkTexts {
+    /// The speed with which servers end a progress text, as in `rootfs: 42% (34.66MB/s)`.
+    private static final Pattern SPEED = Pattern.compile(" ?\\([\\d.]+ ?\\w*B/s\\)");
+
     private WorkTexts() {}
 
     /// Returns an operation's title, e.g. "Restoring node2".
@@ -32,8 +37,12 @@ public final class WorkTexts {
         progress.count()
                 .ifPresent(
                         count -> parts.add(Phrase.of("activity.count", count.done(), count.all())));
-        if (!progress.step().isEmpty()) {
-            parts.add(Phrase.verbatim(progress.step()));
+        var step =
+                progress.bytesPerSecond().isPresent()
+                        ? SPEED.matcher(progress.step()).replaceAll("")
+                        : progress.step();
+        if (!step.isEmpty()) {
+            parts.add(Phrase.verbatim(step));
         }
         progress.bytesPerSecond()
                 .ifPresent(rate -> parts.add(Phrase.of("activity.rate", new Phrase.Bytes(rate))));
@@ -56,7 +65,8 @@ public final class WorkTexts {
                 operation.progress().share(),
                 operation.progress().left(),
                 operation.cancellable(),
-                isSession(operation.work()));
+                isSession(operation.work()),
+                Optional.empty());
     }
 
     private static boolean isSession(OperationWork work) {

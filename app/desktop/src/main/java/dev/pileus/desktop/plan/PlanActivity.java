@@ -19,21 +19,21 @@ record PlanActivity(Activity activity, Shell shell, Lifetime lifetime, Lifetime 
     /// ended.
     void show(RunningPlans.RunningPlan plan) {
         var title = plan.run().change().activity();
-        title.ifPresent(text -> showActivity(plan.id(), text, plan.run()));
+        title.ifPresent(text -> showActivity(plan, text));
         guardQuitting(
                 title.orElseGet(() -> Phrase.verbatim(plan.job().subject().name())), plan.run());
     }
 
-    private void showActivity(String id, Phrase title, PlanRun execution) {
+    private void showActivity(RunningPlans.RunningPlan plan, Phrase title) {
         var shown = lifetime.child();
         shown.follow(
-                execution.status(),
+                plan.run().status(),
                 status -> {
                     if (status.outcome().isPresent()) {
-                        activity.forget(id);
+                        activity.forget(plan.id());
                         shown.close();
                     } else {
-                        activity.tell(status.work(id, title));
+                        activity.tell(status.work(plan.id(), title).about(plan.job().subject()));
                     }
                 });
     }
