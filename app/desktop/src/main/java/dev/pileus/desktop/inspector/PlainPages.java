@@ -18,6 +18,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.warnings.internal.WarningGroup;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -32,11 +33,8 @@ final class PlainPages {
     static Optional<PlainPage> of(Subject entity, ClusterImage image) {
         return switch (entity) {
             case Entity.Group(var name) -> image.group(name).map(group -> of(group, image));
-            case Entity.Warning(var id) ->
-                    image.warnings().stream()
-                            .filter(warning -> warning.uuid().equals(id))
-                            .findFirst()
-                            .map(PlainPages::of);
+            case Subject some when some.all().stream().allMatch(Entity.Warning.class::isInstance) ->
+                    ofWarnings(some, image);
             case Entity.Certificate(var fingerprint) ->
                     ClusterCertificate.withTrusted(image).stream()
                             .filter(certificate -> certificate.fingerprint().equals(fingerprint))
@@ -52,20 +50,21 @@ final class PlainPages {
                             .filter(operation -> operation.id().equals(id))
                             .findFirst()
                             .map(PlainPages::of);
-            case Subject several when several.all().size() > 1 -> Optional.of(of(several.all()));
+            case Subject several when several.all().size() > 1 ->
+                    Optional.of(
+                            several(
+                                    several.all().size(),
+                                    several.all().stream().map(Subject::name).toList()));
             default -> ResourceViews.of(entity).flatMap(view -> view.pageOf(entity, image));
         };
     }
 
-    private static PlainPage of(List<? extends Subject> several) {
+    private static PlainPage several(int count, List<String> names) {
         return new PlainPage(
-                Phrase.of("inspector.several", several.size()),
+                Phrase.of("inspector.several", count),
                 Tone.NEUTRAL,
                 Phrase.verbatim(""),
-                List.of(
-                        lines(
-                                "inspector.several.names",
-                                several.stream().map(Subject::name).toList())));
+                List.of(lines("inspector.several.names", names)));
     }
 
     private static PlainPage of(ClusterGroup group, ClusterImage image) {
@@ -94,22 +93,36 @@ final class PlainPages {
         return new Fact(key, Phrase.firstOf(lines, 100, "\n"));
     }
 
-    private static PlainPage of(Warning warning) {
+    private static Optional<PlainPage> ofWarnings(Subject selected, ClusterImage image) {
+        var ids = selected.all().stream().map(Subject::name).collect(Collectors.toSet());
+        var groups =
+                WarningGroup.of(
+                        image.warnings().stream().filter(one -> ids.contains(one.uuid())).toList());
+        return groups.size() > 1
+                ? Optional.of(
+                        several(
+                                ids.size(),
+                                groups.stream().map(group -> group.first().type()).toList()))
+                : groups.stream().findFirst().map(PlainPages::of);
+    }
+
+    private static PlainPage of(WarningGroup group) {
+        var warning = group.first();
+        var entities = group.warnings().stream().map(Warning::entityUrl).distinct().toList();
         return new PlainPage(
                 Phrase.verbatim(warning.type()),
                 States.tone(warning),
                 PlainPage.joined(
                         Phrase.verbatim(warning.severity()),
                         Phrase.verbatim(warning.status()),
-                        Phrase.verbatim(warning.location())),
+                        Phrase.firstOf(group.locations(), 12, ", ")),
                 List.of(
                         Fact.of("views.column.message", warning.lastMessage()),
-                        Fact.of("views.column.times", String.valueOf(warning.count())),
-                        new Fact(
-                                "inspector.warning.first", PlainPage.moment(warning.firstSeenAt())),
-                        new Fact("views.column.seen", PlainPage.moment(warning.lastSeenAt())),
+                        Fact.of("views.column.times", String.valueOf(group.count())),
+                        new Fact("inspector.warning.first", PlainPage.moment(group.firstSeenAt())),
+                        new Fact("views.column.seen", PlainPage.moment(group.lastSeenAt())),
                         Fact.of("inspector.project", warning.project()),
-                        Fact.of("inspector.warning.entity", warning.entityUrl())));
+                        lines("inspector.warning.entity", entities)));
     }
 
     private static PlainPage of(Certificate certificate) {

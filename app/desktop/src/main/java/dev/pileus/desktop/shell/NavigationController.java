@@ -63,7 +63,9 @@ final class NavigationController {
         count.setMinWidth(Label.USE_PREF_SIZE);
         var silent = Widgets.label("", "pill", Tone.DANGER.styleClass());
         silent.setMinWidth(Label.USE_PREF_SIZE);
-        drawn.follow(view.badge(), badge -> show(badge, count, silent));
+        for (var tab : views.tabsOf(view)) {
+            drawn.follow(tab.badge(), _ -> show(views.badgeOf(view), count, silent));
+        }
         var icon = Icons.of(view.icon());
         var line = new HBox(2, icon, name, new HBox(6, silent, count));
         HBox.setMargin(icon, new Insets(0, 6, 0, 0));

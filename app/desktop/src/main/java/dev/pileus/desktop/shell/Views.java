@@ -1,6 +1,7 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,15 @@ public final class Views {
     /// Returns the navigation entry that leads to a view: its parent if registered, else itself.
     View entryOf(View view) {
         return at(view.place().parent()).orElse(view);
+    }
+
+    /// Returns the badge of a navigation entry: that of its first tab that warns, else its own.
+    CountBadge badgeOf(View entry) {
+        return tabsOf(entry).stream()
+                .map(tab -> tab.badge().getValue())
+                .filter(badge -> badge.tone() == Tone.CAUTION || badge.tone() == Tone.DANGER)
+                .findFirst()
+                .orElseGet(entry.badge()::getValue);
     }
 
     /// Returns the views that share a navigation entry with a view, including it.

@@ -206,7 +206,7 @@ final class EntityTable<T> {
         var items = view.getItems();
         int[] indices =
                 IntStream.range(0, items.size())
-                        .filter(index -> wanted.contains(items.get(index).entity()))
+                        .filter(index -> wanted.containsAll(items.get(index).entity().all()))
                         .toArray();
         if (indices.length > 0) {
             view.getSelectionModel().selectIndices(indices[0], indices);
@@ -217,7 +217,7 @@ final class EntityTable<T> {
         return Subject.of(
                 view.getSelectionModel().getSelectedItems().stream()
                         .filter(Objects::nonNull)
-                        .map(EntityRow::entity)
+                        .<Subject>flatMap(row -> row.entity().all().stream())
                         .toList());
     }
 

@@ -83,7 +83,7 @@ final class TableController<T> {
                 new EntityTable<>(
                         table, listing, shell, messages, ColumnMemory.read(settings, name));
         hints = new TableHints(name, listing, messages, filter::clear);
-        filter.textProperty().addListener((_, _, _) -> narrow());
+        filter.textProperty().subscribe(this::narrow);
         filter.addEventFilter(KeyEvent.KEY_PRESSED, this::leaveFilter);
         table.addEventFilter(KeyEvent.KEY_PRESSED, this::begin);
         table.setOnKeyPressed(press -> inspect(press.getCode() == KeyCode.ENTER));
@@ -136,10 +136,8 @@ final class TableController<T> {
             return;
         }
         var image = cluster.states().image().getValue();
-        rows.update(
-                listing.rows(image).stream()
-                        .filter(row -> isShown(listing.entity(row), image))
-                        .toList());
+        var values = filter.getText().isEmpty() ? listing.rows(image) : listing.rowsToFilter(image);
+        rows.update(values.stream().filter(row -> isShown(listing.entity(row), image)).toList());
         rows.mark(shell.selection().entity().get());
         describe(image);
         listing.adding().ifPresent(action -> shell.actions().offer(add, action, messages));
@@ -158,8 +156,11 @@ final class TableController<T> {
                         .isPresent();
     }
 
-    private void narrow() {
-        rows.narrow(TableFilter.parse(filter.getText()));
+    private void narrow(String before, String typed) {
+        if (before.isEmpty() != typed.isEmpty()) {
+            show();
+        }
+        rows.narrow(TableFilter.parse(typed));
         describe(cluster.image().get());
     }
 

@@ -47,6 +47,12 @@ interface TableDefinition<T> {
 
     List<T> rows(ClusterImage image);
 
+    /// Returns the rows while a filter is typed. A table that joins entities lists them singly
+    /// here, so that an action reaches only those that match.
+    default List<T> rowsToFilter(ClusterImage image) {
+        return rows(image);
+    }
+
     /// Returns the entity that identifies a row across updates of the cluster state.
     Subject entity(T row);
 

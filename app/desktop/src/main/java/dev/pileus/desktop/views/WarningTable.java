@@ -1,21 +1,28 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.api.Warning;
+import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.warnings.internal.WarningGroup;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
-/// The warnings of all members, in the columns of `incus warning list`.
-final class WarningTable implements TableDefinition<Warning> {
-    private static final String NEW = "new";
+/// The warnings of all members, the most urgent first. Repeats share a row.
+final class WarningTable implements TableDefinition<WarningGroup> {
 
     @Override
     public View.Place place() {
@@ -33,16 +40,27 @@ final class WarningTable implements TableDefinition<Warning> {
     }
 
     @Override
-    public List<Column<Warning>> columns() {
+    public List<Column<WarningGroup>> columns() {
         return List.of(
-                Column.of("type", Warning::type).dotted(States::tone),
-                Column.of("severity", Warning::severity),
-                Column.of("status", Warning::status),
-                Column.number("times", Warning::count),
-                Column.moment("seen", Warning::lastSeenAt),
-                Column.of("location", Warning::location),
-                Column.of("project", Warning::project).spare(),
-                Column.of("message", Warning::lastMessage));
+                shared("type", Warning::type).dotted(row -> States.tone(row.first())),
+                shared("status", Warning::status),
+                shared("severity", Warning::severity),
+                Column.number("times", WarningGroup::count).spare(),
+                Column.moment("seen", WarningGroup::lastSeenAt).spare(),
+                Column.word("location", WarningTable::location, _ -> ""),
+                shared("project", Warning::project).spare(),
+                shared("message", Warning::lastMessage));
+    }
+
+    private static Column<WarningGroup> shared(String id, Function<Warning, String> value) {
+        return Column.of(id, value.compose(WarningGroup::first));
+    }
+
+    private static Phrase location(WarningGroup row) {
+        int members = row.locations().size();
+        return members == 1
+                ? Phrase.verbatim(row.first().location())
+                : Phrase.of("views.warnings.members", members);
     }
 
     @Override
@@ -51,18 +69,34 @@ final class WarningTable implements TableDefinition<Warning> {
     }
 
     @Override
-    public List<Warning> rows(ClusterImage image) {
-        return image.warnings();
+    public List<WarningGroup> rows(ClusterImage image) {
+        return WarningGroup.of(image.warnings());
     }
 
     @Override
-    public Entity entity(Warning row) {
-        return new Entity.Warning(row.uuid());
+    public List<WarningGroup> rowsToFilter(ClusterImage image) {
+        return rows(image).stream().flatMap(row -> row.split().stream()).toList();
+    }
+
+    @Override
+    public Entity entity(WarningGroup row) {
+        return Entity.of(
+                        row.warnings().stream()
+                                .<Entity>map(one -> new Entity.Warning(one.uuid()))
+                                .toList())
+                .orElseThrow();
+    }
+
+    @Override
+    public Optional<Content> footer(Shell shell, ShownCluster cluster) {
+        return Optional.of((messages, _) ->
+                Widgets.uncut(messages.text("views.warnings.order"), "quiet-text"));
     }
 
     @Override
     public CountBadge badge(ClusterImage image) {
-        long fresh = image.warnings().stream().filter(one -> one.status().equals(NEW)).count();
-        return CountBadge.attention(fresh, Tone.CAUTION);
+        var fresh = rows(image).stream().filter(WarningGroup::isNew).toList();
+        boolean urgent = fresh.stream().anyMatch(WarningGroup::needsAttention);
+        return new CountBadge(fresh.size(), urgent ? Tone.CAUTION : Tone.NEUTRAL);
     }
 }
