@@ -51,7 +51,7 @@ class ArrangementIT {
 
     private void editsMembers(RealCluster cluster) throws Exception {
         try (var window = open(cluster)) {
-            window.click("#card-m2");
+            window.clickCard("m2");
             window.awaitSaid(
                     cluster.members().size() == 3
                             ? "The database keeps 2 of 3 votes and works."
@@ -78,12 +78,12 @@ class ArrangementIT {
 
             window.dismissNotices();
             if (cluster.members().size() > 2) {
-                window.click("#card-m1");
+                window.clickCard("m1");
                 window.awaitSaid("If all of default fails: The database stops");
                 window.photograph("domain-fails-" + cluster.getClass().getSimpleName());
                 movesTwoAtOnce(window, cluster);
             }
-            window.click("#card-m2");
+            window.clickCard("m2");
             robot.push(KeyCode.F2);
             window.type("#member-domain", "default");
             window.type("#member-user-keys", "");
@@ -147,7 +147,7 @@ class ArrangementIT {
         cluster.client("cluster", "group", "create", "gpu");
         try (var window = open(cluster)) {
             window.awaitImage("the group", TIMEOUT, image -> image.groups().size() == 2);
-            window.click("#card-m2");
+            window.clickCard("m2");
             robot.push(KeyCode.F2);
             window.type("#member-description", "given up");
             window.click("#wizard-cancel");
@@ -175,7 +175,7 @@ class ArrangementIT {
         pileus.client("cluster", "set", "m2", "--property", "failure_domain=rack-z");
         pileus.client("cluster", "evacuate", "m1", "--force");
         try (var window = open(pileus)) {
-            window.click("#card-m1");
+            window.clickCard("m1");
             robot.drag(window.middleOf("#card-m1"), pointOn(window, "m2"));
             window.awaitSaid("Restore m1");
             window.click("#plan-run");
@@ -234,7 +234,7 @@ class ArrangementIT {
     /// What is said of it is what has become of it.
     private void aMemberThatDiesWhileItIsEdited(RealCluster cluster) throws Exception {
         try (var window = open(cluster)) {
-            window.click("#card-m3");
+            window.clickCard("m3");
             robot.push(KeyCode.F2);
             window.type("#member-domain", "rack-z");
             cluster.killDaemon("m3");

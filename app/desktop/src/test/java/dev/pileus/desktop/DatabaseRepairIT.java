@@ -371,7 +371,7 @@ class DatabaseRepairIT {
         await(member + " can be removed")
                 .atMost(TIMEOUT)
                 .until(() -> {
-                    window.click("#card-" + member);
+                    window.clickCard(member);
                     window.click("#do-member-remove");
                     if (window.says("Remove " + member + ", which does not answer")) {
                         return true;

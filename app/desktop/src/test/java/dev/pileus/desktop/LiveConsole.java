@@ -249,6 +249,14 @@ final class LiveConsole extends TestWindow {
         return item.isPresent();
     }
 
+    /// Clicks a member's card, and leaves the map so that its cards make room for the inspector.
+    void clickCard(String member) {
+        click("#card-" + member);
+        awaitClickable("#inspector");
+        robot().moveTo(middleOf("#search"));
+        Desktop.settle();
+    }
+
     /// Opens a page of the inspector.
     void openTab(String id) {
         awaitShown("tab " + id, () -> shows(".inspector-tabs"));

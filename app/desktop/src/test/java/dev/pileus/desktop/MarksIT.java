@@ -65,7 +65,7 @@ class MarksIT {
     }
 
     private static void editsAMember(RealCluster cluster, LiveConsole window) {
-        window.click("#card-m2");
+        window.clickCard("m2");
         window.openTab("config");
         var text = (CodeArea) window.node("#config-text");
         await("the text")

@@ -37,7 +37,7 @@ class MemberConfigIT {
 
     private void editsAMemberAsYaml(RealCluster cluster) throws Exception {
         try (var window = LiveConsole.on(cluster, settings, image -> !image.groups().isEmpty())) {
-            window.click("#card-m2");
+            window.clickCard("m2");
             window.openTab("config");
             await("the text").atMost(TIMEOUT).until(() -> text(window).contains("description:"));
             write(window, text(window).replaceFirst("description:.*", "description: [typo"));

@@ -123,7 +123,7 @@ class MembershipIT {
                 window.awaitImage("w1", TIMEOUT, image -> !image.instancesOn("m4").isEmpty());
             }
             window.dismissNotices();
-            window.click("#card-m4");
+            window.clickCard("m4");
             window.click("#do-member-remove");
             window.awaitSaid("Remove m4 from the cluster");
             window.awaitSaid("default/data");
@@ -309,7 +309,7 @@ class MembershipIT {
         var last = cluster.members().getLast().name();
         try (var window = new LiveConsole(settings)) {
             window.connect(cluster.socket("m1"), image -> image.member(last).isPresent());
-            window.click("#card-" + last);
+            window.clickCard(last);
             window.click("#do-member-remove");
             window.awaitSaid("Remove %s from the cluster".formatted(last));
             window.click("#plan-cancel");

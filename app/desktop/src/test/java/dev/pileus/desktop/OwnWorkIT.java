@@ -71,7 +71,7 @@ class OwnWorkIT {
                         "m2 is silent",
                         TIMEOUT,
                         image -> image.member("m2").filter(MemberImage::isSilent).isPresent());
-                window.click("#card-m2");
+                window.clickCard("m2");
                 window.awaitSaid("Not during the rolling maintenance: m2 rebooting, 1 of 1.");
                 window.photographInAllLooks("own-work-run-map");
                 assertThat(window.shows("#rolling-pill")).isTrue();
@@ -135,7 +135,7 @@ class OwnWorkIT {
                                             .count()
                                     == 2);
             window.dismissNotices();
-            window.click("#card-m3");
+            window.clickCard("m3");
             window.awaitSaid("A repair of the database left m3 out.");
             window.photograph("own-work-repair-map");
             assertThat(window.says("start it first")).isFalse();

@@ -36,7 +36,7 @@ class UnfinishedWorkIT {
     @Test
     void asksBeforeAnUnsavedTextIsLost(PileusCluster pileus) throws Exception {
         try (var window = LiveConsole.on(pileus, settings, ClusterImage::isRead)) {
-            window.click("#card-m2");
+            window.clickCard("m2");
             window.openTab("config");
             var text = (CodeArea) window.node("#config-text");
             await().atMost(Duration.ofMinutes(1)).until(() -> FxThread.ask(text::getLength) > 0);
