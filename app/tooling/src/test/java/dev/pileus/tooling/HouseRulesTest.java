@@ -201,7 +201,7 @@ class HouseRulesTest {
     private static final String READS =
             "get|getAt|list.*|urls|state|usage|leases|snapshots|buckets|aliases|locations|among"
                     + "|logs?|consoleLog|files|configKeys|devices|identities|resources|await"
-                    + "|openToken";
+                    + "|openToken|console|screenshot";
 
     @ArchTest
     static final ArchRule theWindowOnlyReadsServers =

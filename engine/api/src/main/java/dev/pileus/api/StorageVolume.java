@@ -25,6 +25,7 @@ public record StorageVolume(
     public static final String BUCKET = "bucket";
     public static final String FILESYSTEM = "filesystem";
     public static final String BLOCK = "block";
+    public static final String ISO = "iso";
 
     public StorageVolume {
         config = Absent.map(config);

@@ -78,6 +78,25 @@ final class AnswerReader {
         }
     }
 
+    /// Explains the failure of a websocket.
+    ///
+    /// @param response the answer to the handshake, if that was refused
+    ClientException explainWebSocket(Throwable fault, @Nullable Response response) {
+        if (response == null) {
+            return fault instanceof IOException e
+                    ? failed(Faults.explain(e, endpoint, CallProgress.connected()), e)
+                    : failed(new Failure.ConnectionLost(Faults.text(fault)), fault);
+        }
+        try {
+            read(response);
+            return failed(new Failure.NotAServer("no websocket"), fault);
+        } catch (ClientException e) {
+            return e;
+        } catch (IOException e) {
+            return failed(new Failure.ConnectionLost(Faults.text(e)), e);
+        }
+    }
+
     private void check(Response response, Envelope envelope) {
         if (envelope.isError()) {
             var status = envelope.errorCode() == 0 ? response.code() : envelope.errorCode();

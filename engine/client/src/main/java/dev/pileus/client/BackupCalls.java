@@ -132,11 +132,29 @@ public final class BackupCalls {
             Path file,
             String name,
             LongConsumer progress) {
-        var request =
-                ApiRequest.of("POST", "storage-pools", pool, "volumes", StorageVolume.CUSTOM)
-                        .query("project", project)
-                        .query("target", member);
-        return upload(request, file, Map.of("name", name), progress);
+        return upload(newVolume(project, pool, member), file, Map.of("name", name), progress);
+    }
+
+    /// Uploads an ISO file as a custom volume; needs `custom_volume_iso`.
+    ///
+    /// @param member empty on a shared pool or a standalone server
+    /// @param progress receives the number of bytes sent so far
+    /// @throws java.io.UncheckedIOException if the file cannot be read
+    public Accepted importIso(
+            String project,
+            String pool,
+            String member,
+            Path file,
+            String name,
+            LongConsumer progress) {
+        var options = Map.of("name", name, "type", StorageVolume.ISO);
+        return upload(newVolume(project, pool, member), file, options, progress);
+    }
+
+    private static ApiRequest newVolume(String project, String pool, String member) {
+        return ApiRequest.of("POST", "storage-pools", pool, "volumes", StorageVolume.CUSTOM)
+                .query("project", project)
+                .query("target", member);
     }
 
     private Accepted upload(

@@ -2,7 +2,6 @@ package dev.pileus.client;
 
 import dev.pileus.api.Event;
 import dev.pileus.api.Json;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -89,7 +88,7 @@ final class EventConnection extends WebSocketListener {
 
     @Override
     public void onFailure(WebSocket socket, Throwable fault, @Nullable Response response) {
-        end.complete(explained(fault, response));
+        end.complete(new AnswerReader(endpoint, request).explainWebSocket(fault, response));
     }
 
     /// Sends a close frame, waits briefly for the server's reply, then cancels the socket.
@@ -102,23 +101,6 @@ final class EventConnection extends WebSocketListener {
             LOG.debug("{} did not say goodbye", endpoint);
         }
         socket.cancel();
-    }
-
-    private ClientException explained(Throwable fault, @Nullable Response response) {
-        if (response == null) {
-            var progress = CallProgress.connected();
-            return fault instanceof IOException e
-                    ? failed(Faults.explain(e, endpoint, progress), e)
-                    : failed(new Failure.ConnectionLost(Faults.text(fault)), fault);
-        }
-        try {
-            new AnswerReader(endpoint, request).read(response);
-            return failed(new Failure.NotAServer("no websocket for events"), fault);
-        } catch (ClientException e) {
-            return e;
-        } catch (IOException e) {
-            return failed(new Failure.ConnectionLost(Faults.text(e)), e);
-        }
     }
 
     private ClientException failed(Failure failure, @Nullable Throwable cause) {

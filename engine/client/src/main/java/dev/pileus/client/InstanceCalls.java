@@ -121,6 +121,11 @@ public final class InstanceCalls {
         return TerminalSession.open(calls, calls.send(request).as(Operation.class));
     }
 
+    /// Returns the calls for the consoles of an instance.
+    public ConsoleCalls console(String project, String name) {
+        return new ConsoleCalls(calls, project, name);
+    }
+
     /// Returns the console output of an instance since its start.
     public String consoleLog(String project, String name) {
         return text(ApiRequest.of("GET", "instances", name, "console").query("project", project));
