@@ -118,7 +118,15 @@ final class Console {
         shell.clusters().open().set(Optional.of(entry));
         var opened =
                 new OpenCluster(
-                        shell, cluster, activity, inspector, tasks, services, connection, remote);
+                        shell,
+                        cluster,
+                        activity,
+                        inspector,
+                        tasks,
+                        services,
+                        settings,
+                        connection,
+                        remote);
         current = Optional.of(opened);
         nearby.offerAdd(opened.context());
         if (options.shot().isEmpty() && options.dump().isEmpty()) {

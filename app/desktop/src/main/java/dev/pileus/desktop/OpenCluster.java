@@ -43,6 +43,7 @@ import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.rolling.RollingWiring;
+import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.timeline.TimeSlider;
 import dev.pileus.desktop.warnings.WarningActions;
@@ -95,6 +96,7 @@ final class OpenCluster implements AutoCloseable {
             Inspector inspector,
             Tasks tasks,
             ConnectServices services,
+            Settings settings,
             ClusterConnection connection,
             String remote) {
         this.shell = shell;
@@ -167,7 +169,7 @@ final class OpenCluster implements AutoCloseable {
                 .offer();
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
-        var instanceWindow = new InstanceWindow(context);
+        var instanceWindow = new InstanceWindow(context, settings);
         instanceWindow.offer();
         var catalogs =
                 new ImageCatalogs(

@@ -157,6 +157,18 @@ public final class Capabilities {
         return !isOurEngine();
     }
 
+    public boolean takesOverConsoles() {
+        return server.has("console_force");
+    }
+
+    public boolean takesScreenshots() {
+        return server.has("instance_console_screenshot");
+    }
+
+    public boolean storesIsoFiles() {
+        return server.has("custom_volume_iso");
+    }
+
     /// Returns the URL of the stock client's `images:` remote.
     public String publicImageServer() {
         return server.product() == Product.LXD

@@ -82,8 +82,8 @@ class LxdRightsTest {
     }
 
     static Stream<Arguments> implications() {
-        var all = "CREATE EDIT DELETE POWER SNAPSHOTS BACKUPS EXEC FILES";
-        var operating = "POWER SNAPSHOTS BACKUPS EXEC FILES";
+        var all = "CREATE EDIT DELETE POWER SNAPSHOTS BACKUPS CONSOLE EXEC FILES";
+        var operating = "POWER SNAPSHOTS BACKUPS CONSOLE EXEC FILES";
         return Stream.of(
                 arguments(ON_SERVER + "admin", all),
                 arguments(ON_SERVER + "project_manager", all),
@@ -96,7 +96,7 @@ class LxdRightsTest {
                 arguments(ON_BLUE + "can_operate_instances", operating),
                 arguments("project /projects/green operator", ""),
                 arguments(ON_WEB + "operator", operating),
-                arguments(ON_WEB + "user", "EXEC FILES"),
+                arguments(ON_WEB + "user", "CONSOLE EXEC FILES"),
                 arguments("instance /instances/web?project=green user", ""),
                 arguments("instance /instances/db?project=blue user", ""));
     }

@@ -30,7 +30,8 @@ record RequiredEntitlement(
     private static final Set<String> CLUSTER_WIDE =
             Set.of("server", "certificate", "project", "storage_pool");
     private static final Set<String> OF_EVERY_TYPE = Set.of("can_create", "can_edit", "can_delete");
-    private static final Set<String> OF_USER = Set.of("can_exec", "can_access_files");
+    private static final Set<String> OF_USER =
+            Set.of("can_access_console", "can_exec", "can_access_files");
 
     /// Returns what a right needs on one subject; empty if that is nothing or unknown.
     static Optional<RequiredEntitlement> of(Right right, Subject subject) {

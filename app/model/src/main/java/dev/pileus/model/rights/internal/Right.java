@@ -23,6 +23,7 @@ public enum Right {
     POWER("can_update_state"),
     SNAPSHOTS("can_manage_snapshots"),
     BACKUPS("can_manage_backups"),
+    CONSOLE("can_access_console"),
     EXEC("can_exec"),
     FILES("can_access_files"),
     ADD_ALIAS("can_create"),
