@@ -28,6 +28,7 @@ import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
 import dev.pileus.desktop.instances.InstanceWindow;
 import dev.pileus.desktop.instances.SnapshotTab;
+import dev.pileus.desktop.iso.internal.IsoActions;
 import dev.pileus.desktop.map.MapView;
 import dev.pileus.desktop.marks.MarkActions;
 import dev.pileus.desktop.members.ClusterMapActions;
@@ -180,6 +181,7 @@ final class OpenCluster implements AutoCloseable {
                         services.time());
         new InstanceActions(context, catalogs).offer();
         new CopyActions(context, catalogs).offer();
+        new IsoActions(context).offer();
         instanceWindow.offerLog();
         new DefinitionTabs(context, history).addTo(inspector);
         new AclActions(context).offer();

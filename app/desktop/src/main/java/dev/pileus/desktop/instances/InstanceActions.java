@@ -6,6 +6,7 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
+import dev.pileus.desktop.iso.internal.IsoInputs;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
@@ -195,7 +196,8 @@ public final class InstanceActions {
                                 from,
                                 context.shell().projects().chosen().get(),
                                 context.commands(),
-                                catalogs,
+                                new InstanceWorkflow.Sources(
+                                        catalogs, IsoInputs.Lister.of(context)),
                                 context.tasks(),
                                 done),
                 (wanted, edit) -> context.plans().run(Proposal.of(wanted).editedBy(edit)));

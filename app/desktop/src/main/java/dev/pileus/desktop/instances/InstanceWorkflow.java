@@ -10,6 +10,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.images.internal.ImageInputs;
+import dev.pileus.desktop.iso.internal.IsoInputs;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -40,7 +41,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
-/// The form for creating an instance from an image or as a copy of another instance.
+/// The form for creating an instance from an image, from an ISO or as a copy of another.
 final class InstanceWorkflow extends FormWorkflow {
 
     private static final String GROUP = "@";
@@ -52,12 +53,16 @@ final class InstanceWorkflow extends FormWorkflow {
     private final Consumer<InstanceRequest.Create> finished;
     private final StringProperty name = new SimpleStringProperty("");
     private final ImageInputs source;
+    private final IsoInputs iso;
     private final StringProperty project = new SimpleStringProperty(Project.DEFAULT);
     private final StringProperty target = new SimpleStringProperty(ANYWHERE);
     private final StringProperty settings = new SimpleStringProperty("");
     private final DeviceInputs devices;
     private final BooleanProperty machine = new SimpleBooleanProperty();
     private final BooleanProperty starts = new SimpleBooleanProperty(true);
+
+    /// What an instance can be created from.
+    record Sources(ImageCatalogs catalogs, Optional<IsoInputs.Lister> isos) {}
 
     /// Creates the form for a new or copied instance.
     ///
@@ -70,7 +75,7 @@ final class InstanceWorkflow extends FormWorkflow {
             Optional<Image> image,
             String within,
             StockCommands commands,
-            ImageCatalogs catalogs,
+            Sources sources,
             Tasks tasks,
             Consumer<InstanceRequest.Create> finished) {
         super(
@@ -85,7 +90,9 @@ final class InstanceWorkflow extends FormWorkflow {
         var architectures = target.map(chosen -> RemoteCatalog.architectures(cluster, chosen));
         source =
                 new ImageInputs(
-                        catalogs, cluster, new ImageInputs.Needs(project, machine, architectures));
+                        sources.catalogs(),
+                        cluster,
+                        new ImageInputs.Needs(project, machine, architectures));
         if (!within.isEmpty()) {
             project.set(within);
         }
@@ -103,6 +110,7 @@ final class InstanceWorkflow extends FormWorkflow {
             machine.set(!one.type().equals(Image.CONTAINER));
         });
         devices = new DeviceInputs(cluster.definitions(), project);
+        iso = new IsoInputs(sources.isos(), project, machine, target);
         watch(List.of(causes()));
     }
 
@@ -124,7 +132,7 @@ final class InstanceWorkflow extends FormWorkflow {
                 form.section(Phrase.of("instances.kind"))
                         .tick("instance-machine", Phrase.of("instances.machine"), machine);
             }
-            source.addTo(form);
+            iso.addTo(form, source::addTo);
             if (cluster.definitions().projects().size() > 1) {
                 form.section(Phrase.of("instances.project"))
                         .select("instance-project", project, cluster.definitions().projectNames());
@@ -161,9 +169,12 @@ final class InstanceWorkflow extends FormWorkflow {
     }
 
     private ObservableValue<?>[] causes() {
-        return Stream.concat(
+        return Stream.of(
                         Stream.of(name, target, settings, machine, starts),
-                        Stream.concat(source.inputs(), devices.inputs()))
+                        source.inputs(),
+                        iso.inputs(),
+                        devices.inputs())
+                .flatMap(inputs -> inputs)
                 .toArray(ObservableValue<?>[]::new);
     }
 
@@ -180,7 +191,8 @@ final class InstanceWorkflow extends FormWorkflow {
         if (named.filter(member -> member.condition() != MemberStatus.ONLINE).isPresent()) {
             return Note.caution("instances.place.away", target.get());
         }
-        var needed = source.architecture().orElse(architecture());
+        var needed =
+                source.architecture().filter(_ -> iso.chosen().isEmpty()).orElse(architecture());
         var prediction =
                 new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
                         .ofNew(project.get(), instance(), target.get(), needed);
@@ -204,7 +216,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (original.isPresent()) {
             return InstanceSource.copy(original.get().name(), original.get().project());
         }
-        return source.source();
+        return iso.chosen().isPresent() ? InstanceSource.NONE : source.source();
     }
 
     private NewInstance instance() {
@@ -214,7 +226,7 @@ final class InstanceWorkflow extends FormWorkflow {
                 architecture(),
                 from(),
                 config(),
-                devices.devices(),
+                iso.withDrive(devices.devices()),
                 original.isPresent() ? null : devices.profiles().orElse(null),
                 false,
                 false,
@@ -247,7 +259,8 @@ final class InstanceWorkflow extends FormWorkflow {
         return !name.get().isBlank()
                 && nameNote().tone() != Tone.DANGER
                 && settingsNote().tone() != Tone.DANGER
-                && (original.isPresent() || source.isComplete());
+                && (original.isPresent()
+                        || (iso.chosen().isPresent() ? iso.isComplete() : source.isComplete()));
     }
 
     @Override

@@ -53,12 +53,14 @@ class InstanceWorkflowTest {
                         Optional.empty(),
                         "",
                         new StockCommands(Product.INCUS, ""),
-                        new ImageCatalogs(
-                                new Tasks(_ -> {}),
-                                new Lifetime(),
-                                Route.DIRECT,
-                                List::of,
-                                InstantSource.system()),
+                        new InstanceWorkflow.Sources(
+                                new ImageCatalogs(
+                                        new Tasks(_ -> {}),
+                                        new Lifetime(),
+                                        Route.DIRECT,
+                                        List::of,
+                                        InstantSource.system()),
+                                Optional.empty()),
                         new Tasks(),
                         wanted::add)
                 .finish();

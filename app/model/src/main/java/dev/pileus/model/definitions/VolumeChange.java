@@ -6,6 +6,7 @@ import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
@@ -67,7 +68,8 @@ public record VolumeChange(
                                 && image.members().size() > 1
                                 && VolumeMove.isPossibleOn(image.server());
                 case DETACH -> !volume.usedBy().isEmpty();
-                case RESIZE -> image.capabilities().sizesVolumes();
+                case RESIZE -> isWritable(volume) && image.capabilities().sizesVolumes();
+                case SNAPSHOT, REVERT, FORGET -> isWritable(volume);
                 default -> true;
             };
         }
@@ -77,10 +79,15 @@ public record VolumeChange(
         public boolean isPossible(String pool, StorageVolume volume, ClusterImage image) {
             return isPossible(volume, image)
                     || (this == RESIZE
+                            && isWritable(volume)
                             && image.definitions()
                                     .pool(pool)
                                     .filter(image.capabilities()::sizesVolumes)
                                     .isPresent());
+        }
+
+        private static boolean isWritable(StorageVolume volume) {
+            return !volume.contentType().equals(StorageVolume.ISO);
         }
 
         public boolean isOfSnapshot() {

@@ -9,7 +9,10 @@ import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -163,7 +166,8 @@ public record ImportPlan(
         public void run(ServerApi server, DoubleConsumer share) {
             boolean ofVolume = subject instanceof Entity.Volume;
             if (ofVolume) {
-                requireFreeName(server);
+                ArchiveTransfer.requireFreeName(
+                        server, new Entity.Volume(pool, subject.project(), subject.name(), member));
             }
             long size = file.toFile().length();
             var archive =
@@ -206,19 +210,6 @@ public record ImportPlan(
                     throw new FailedException(Phrase.of("exports.file.unchecked", words));
                 }
                 throw failure;
-            }
-        }
-
-        /// Fails if the pool already has a volume of that name. Runs before the upload, since
-        /// servers check the name only after it.
-        private void requireFreeName(ServerApi server) {
-            if (server.volumes().list(subject.project(), pool).stream()
-                    .filter(volume ->
-                            member.isEmpty()
-                                    || volume.location().isEmpty()
-                                    || volume.location().equals(member))
-                    .anyMatch(volume -> volume.name().equals(subject.name()))) {
-                throw new FailedException(Phrase.of("definitions.name.taken", subject.name()));
             }
         }
 

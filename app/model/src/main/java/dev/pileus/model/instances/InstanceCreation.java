@@ -1,6 +1,7 @@
 package dev.pileus.model.instances;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.NewInstance;
 import dev.pileus.client.ServerApi;
@@ -9,6 +10,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.images.internal.ImageRemotes;
+import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -17,8 +19,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/// Creates an instance from an image or from another instance, and optionally starts it.
+/// Creates an instance from an image, from another instance or empty, and optionally starts it.
 ///
 /// @param target a member, or `@GROUP`; empty for automatic placement
 public record InstanceCreation(
@@ -63,6 +66,9 @@ public record InstanceCreation(
     /// instance has no name.
     public String command() {
         var name = wanted.name().isEmpty() ? "NAME" : wanted.name();
+        if (wanted.source().equals(InstanceSource.NONE)) {
+            return createEmpty(name);
+        }
         var original = wanted.source().source();
         if (original.isEmpty()) {
             return ImageRemotes.command(wanted.source(), commands, image -> launch(image, name));
@@ -76,9 +82,41 @@ public record InstanceCreation(
         return starts ? copy + " && " + commands.of("start", name, project) : copy;
     }
 
-    private String launch(String image, String name) {
+    /// Adds volumes before the start, since `launch` can only override the devices of profiles.
+    private String createEmpty(String name) {
+        var lines = new ArrayList<String>();
+        lines.add(
+                withOptions(
+                        commands.command("init").arguments(commands.named(name)).flag("--empty")));
+        wanted.devices()
+                .forEach((device, settings) -> {
+                    if (settings.containsKey("source")) {
+                        lines.add(addDevice(name, device, settings));
+                    }
+                });
+        if (starts) {
+            lines.add(commands.of("start", name, project));
+        }
+        return String.join(" && ", lines);
+    }
+
+    private String addDevice(String name, String device, Map<String, String> settings) {
         var command =
-                commands.command(starts ? "launch" : "init").arguments(image, commands.named(name));
+                commands.command("config device add")
+                        .arguments(commands.named(name), device, settings.getOrDefault("type", ""));
+        var options = new TreeMap<>(settings);
+        options.remove("type");
+        options.forEach((key, value) -> command.arguments(key + "=" + value));
+        return command.project(project).line();
+    }
+
+    private String launch(String image, String name) {
+        return withOptions(
+                commands.command(starts ? "launch" : "init")
+                        .arguments(image, commands.named(name)));
+    }
+
+    private String withOptions(StockCommand command) {
         var profiles = wanted.profiles();
         if (profiles != null) {
             profiles.forEach(profile -> command.flag("-p", profile));
@@ -97,6 +135,7 @@ public record InstanceCreation(
 
     private String deviceSetting(String key) {
         return wanted.devices().values().stream()
+                .filter(device -> !device.containsKey("source"))
                 .map(device -> device.getOrDefault(key, ""))
                 .filter(value -> !value.isEmpty())
                 .findFirst()

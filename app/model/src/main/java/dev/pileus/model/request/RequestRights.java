@@ -2,6 +2,7 @@ package dev.pileus.model.request;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.request.internal.CopyRequest;
+import dev.pileus.model.request.internal.IsoRequest;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
@@ -32,6 +33,7 @@ final class RequestRights {
                     DefinitionChange.CreateProfile _,
                     DefinitionChange.CreateProject _,
                     ImageChange.Upload _,
+                    IsoRequest.Upload _,
                     ImageChange.Download _,
                     ImageChange.Copy _,
                     VolumeRequest.Create _,

@@ -25,7 +25,7 @@ final class PlanCase {
     /// Matches a message key or a placeholder, which a missing text or argument leaves behind.
     private static final Pattern UNRESOLVED =
             Pattern.compile(
-                    "\\b(plan|copies|members|groups|instances|definitions|formation|join|config\\.plan|certificate)\\.[a-z]+|\\{\\d");
+                    "\\b(plan|copies|machines|members|groups|instances|definitions|formation|join|config\\.plan|certificate)\\.[a-z]+|\\{\\d");
 
     private final ChangeRequest request;
     private final ClusterImage image;

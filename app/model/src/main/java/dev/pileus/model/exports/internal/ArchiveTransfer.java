@@ -1,10 +1,12 @@
-package dev.pileus.model.exports;
+package dev.pileus.model.exports.internal;
 
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -23,7 +25,7 @@ import java.util.regex.Pattern;
 
 /// Helpers shared by exports and imports: progress reporting, cancellable uploads, and the error
 /// messages for a full disk.
-final class ArchiveTransfer {
+public final class ArchiveTransfer {
     private static final Pattern FULL =
             Pattern.compile("(?i)no space left|quota exceeded|free space");
 
@@ -36,7 +38,7 @@ final class ArchiveTransfer {
     ///
     /// @param from the overall progress (0 to 1) at which this transfer begins
     /// @param to the overall progress at which it ends
-    static LongConsumer progress(long total, double from, double to, DoubleConsumer share) {
+    public static LongConsumer progress(long total, double from, double to, DoubleConsumer share) {
         var told = new AtomicLong(-1);
         return done -> {
             long percent = total > 0 ? Math.min(100, 100 * done / total) : 0;
@@ -50,7 +52,7 @@ final class ArchiveTransfer {
     /// answer: LXD 5.0 never does if it cannot decompress the file.
     ///
     /// @param upload sends `size` bytes, and reports their count to its argument
-    static Accepted send(
+    public static Accepted send(
             long size, LongConsumer progress, Function<LongConsumer, Accepted> upload) {
         var sent = new AtomicLong();
         var request = new FutureTask<>(() -> upload.apply(progress.andThen(sent::set)));
@@ -82,9 +84,22 @@ final class ArchiveTransfer {
         }
     }
 
+    /// Fails if the pool already has a volume of that name. Runs before an upload, since servers
+    /// check the name only after it.
+    public static void requireFreeName(ServerApi server, Entity.Volume wanted) {
+        if (server.volumes().list(wanted.project(), wanted.pool()).stream()
+                .filter(volume ->
+                        wanted.location().isEmpty()
+                                || volume.location().isEmpty()
+                                || volume.location().equals(wanted.location()))
+                .anyMatch(volume -> volume.name().equals(wanted.name()))) {
+            throw new FailedException(Phrase.of("definitions.name.taken", wanted.name()));
+        }
+    }
+
     /// Runs requests, and replaces a "no space left" or quota error with a message that the
     /// server's storage is full.
-    static void onServer(Runnable requests) {
+    public static void onServer(Runnable requests) {
         try {
             requests.run();
         } catch (ClientException | FailedException failure) {
@@ -97,7 +112,7 @@ final class ArchiveTransfer {
     }
 
     /// Returns the reason of a local failure, without the name of a temporary file.
-    static Phrase reason(IOException failure) {
+    public static Phrase reason(IOException failure) {
         return switch (failure) {
             case AccessDeniedException _ -> Phrase.of("exports.file.denied");
             case NoSuchFileException _ -> Phrase.of("exports.folder.none");
