@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -184,7 +185,8 @@ class ImagesAndCopiesIT {
         window.click("#wizard-next");
         window.awaitNotice("s1");
 
-        window.act("instance.publish", WEB);
+        Desktop.act(() -> window.console().shell().selection().select(WEB));
+        window.pick("#inspector #more", "menu-instance-publish");
         window.type("#publish-alias", "base");
         inspect(window, "instance-publish");
         window.choose("#copy-snapshot", "s1");
@@ -197,7 +199,11 @@ class ImagesAndCopiesIT {
         review(window);
         run(window, "Created old from web/s1.");
 
-        window.act("instance.moveToPool", WEB);
+        window.robot().push(KeyCode.CONTROL, KeyCode.K);
+        Desktop.settle();
+        window.robot().write("another pool");
+        Desktop.settle();
+        window.robot().push(KeyCode.ENTER);
         review(window);
         inspect(window, "instance-to-pool");
         run(window, "Moved web to pool fast.");
