@@ -141,8 +141,8 @@ public final class ConfigEditor implements Content {
 
     /// Shows the result of a planned edit or of its undo, unless that would discard unsent text.
     void applied(SharedEdit edit) {
-        if (!isChanged() || (!edit.isUndo() && state.get().remark().equals(IN_USE))) {
-            reload(context.lifetime(), edit.isUndo() ? NO_REMARK : Phrase.of("config.applied"));
+        if (!isChanged() || (!edit.isPartial() && state.get().remark().equals(IN_USE))) {
+            reload(context.lifetime(), edit.isPartial() ? NO_REMARK : Phrase.of("config.applied"));
         }
     }
 

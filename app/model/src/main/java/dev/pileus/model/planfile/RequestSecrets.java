@@ -1,6 +1,7 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.model.edits.internal.SecretSettings;
+import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.settings.SettingChange;
 import java.util.Collection;
 import java.util.Map;
@@ -27,6 +28,12 @@ final class RequestSecrets {
             case null -> Stream.empty();
             case String text -> isSecret(name, text) ? Stream.of(name) : Stream.empty();
             case SettingChange change when change.isSecret() -> Stream.of(change.key());
+            case FieldChange change ->
+                    Stream.of(change.before(), change.after())
+                            .flatMap(keys ->
+                                    Stream.concat(
+                                            inSetting(change.field().key(), keys.get("")),
+                                            secrets(name, keys)));
             case Optional<?> optional -> secrets(name, optional.orElse(null));
             case Collection<?> items -> items.stream().flatMap(item -> secrets(name, item));
             case Map<?, ?> entries ->

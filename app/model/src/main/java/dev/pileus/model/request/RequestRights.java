@@ -2,6 +2,7 @@ package dev.pileus.model.request;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.request.internal.CopyRequest;
+import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.request.internal.IsoRequest;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.rights.internal.Right;
@@ -52,7 +53,10 @@ final class RequestRights {
                     VolumeRequest.Snapshot _,
                     VolumeRequest.DeleteSnapshot _ ->
                     Right.SNAPSHOTS;
-            case ConfigChange _, ResourceRequest.Edit _, AccessRequest.RestrictClient _ ->
+            case ConfigChange _,
+                    FieldEdit _,
+                    ResourceRequest.Edit _,
+                    AccessRequest.RestrictClient _ ->
                     Right.EDIT;
             case InstanceRequest.ChangePower _ -> Right.POWER;
             case CopyRequest.Publish _, CopyRequest.FromSnapshot _ -> Right.NONE;

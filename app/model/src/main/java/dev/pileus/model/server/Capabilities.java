@@ -226,6 +226,14 @@ public final class Capabilities {
         return server.has(extension);
     }
 
+    public boolean describesKeys() {
+        return server.has("metadata_configuration");
+    }
+
+    public boolean tellsProjectUsage() {
+        return server.has("project_usage");
+    }
+
     public boolean hasStatelessAclRules() {
         return server.has("network_acl_stateless");
     }

@@ -2,6 +2,7 @@ package dev.pileus.model.settings;
 
 import dev.pileus.api.ConfigKeys;
 import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.settings.internal.KeyTemplates;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Arrays;
@@ -11,8 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The keys that a server accepts.
 ///
@@ -21,7 +20,6 @@ import java.util.stream.Collectors;
 public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
 
     private static final String USER = "user.";
-    private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z]{2,}|\\*|\\{\\w+}|<\\w+>");
 
     private static final List<String> OF_LXD_5_0 =
             List.of(
@@ -103,13 +101,14 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
                             new SettingKey(
                                     name, "string", "", false, Phrase.of("settings.keys.user"))));
         }
-        return isTemplate(name)
+        return KeyTemplates.isTemplate(name)
                 ? Optional.empty()
                 : Optional.ofNullable(keys.get(name))
                         .or(() ->
                                 keys.values().stream()
                                         .filter(key ->
-                                                isTemplate(key.name()) && fits(name, key.name()))
+                                                KeyTemplates.isTemplate(key.name())
+                                                        && KeyTemplates.fits(name, key.name()))
                                         .findFirst()
                                         .map(key ->
                                                 new SettingKey(
@@ -123,18 +122,7 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
     /// Returns whether a catalog key's name has a placeholder that the user must fill in, as in
     /// `logging.NAME.types`.
     public boolean isTemplate(SettingKey key) {
-        return keys.containsKey(key.name()) && isTemplate(key.name());
-    }
-
-    private static boolean isTemplate(String name) {
-        return PLACEHOLDER.matcher(name).find();
-    }
-
-    private static boolean fits(String name, String template) {
-        return name.matches(
-                Arrays.stream(PLACEHOLDER.split(template, -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining("[^.]+")));
+        return keys.containsKey(key.name()) && KeyTemplates.isTemplate(key.name());
     }
 
     private static SettingKey unknown(String name) {

@@ -189,7 +189,7 @@ class AclPlanTest {
                                                 "nic",
                                                 "network",
                                                 "br0",
-                                                "limits.max",
+                                                "name", "eth0", "limits.max",
                                                 "1Mbit"))
                                 .isNoticed())
                 .isFalse();

@@ -22,15 +22,7 @@ record AttachmentEffects(List<FieldChange> changes, ClusterImage image) {
         var listed = kind.find(subject, image).map(kind::fields).orElse(new SharedConfig(Map.of()));
         // The image may not yet show the edit that an undo reverts.
         var before =
-                kind.fromFields(
-                        listed.with(
-                                changes.stream()
-                                        .map(one ->
-                                                new FieldChange(
-                                                        one.field(),
-                                                        /* before= */ one.after(),
-                                                        /* after= */ one.before()))
-                                        .toList()));
+                kind.fromFields(listed.with(changes.stream().map(FieldChange::reversed).toList()));
         var after = kind.fromFields(listed.with(changes));
         var forecasts = kinds().map(one -> one.forecast(subject, before, after, image)).toList();
         return instance -> forecasts.stream().flatMap(one -> one.apply(instance).stream()).toList();

@@ -117,7 +117,8 @@ public record SharedEdit(
                 image);
     }
 
-    private static <S extends Subject, T> SharedEdit of(
+    /// Plans a write of single fields.
+    public static <S extends Subject, T> SharedEdit of(
             SharedWrite<S, T, ?> write, ClusterImage image) {
         var kind = write.kind();
         var subject = write.subject();
@@ -181,7 +182,13 @@ public record SharedEdit(
         return write.subject();
     }
 
-    public boolean isUndo() {
+    /// Returns a copy with further remarks.
+    public SharedEdit with(KindReview more) {
+        return new SharedEdit(write, users, doubts, review.and(more));
+    }
+
+    /// Returns whether only single fields are written, as by an undo or a form.
+    public boolean isPartial() {
         return write.base().isEmpty();
     }
 
@@ -207,7 +214,9 @@ public record SharedEdit(
 
     @Override
     public Phrase subtitle() {
-        return Phrase.of("config.shared.subtitle", users.size());
+        return subject() instanceof Entity.Instance
+                ? Phrase.of("forms.plan.subtitle")
+                : Phrase.of("config.shared.subtitle", users.size());
     }
 
     @Override

@@ -10,11 +10,12 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes the changed fields of a resource, and never overwrites a concurrent change.
 ///
-/// @param base the version that an edit replaces as a whole; empty for an undo, which needs only
-///   its own fields to be untouched
+/// @param base the version that an edit replaces as a whole; empty for an undo or the edit of a
+///   form, which need only their own fields to be untouched
 public record SharedWrite<S extends Subject, T, U extends Record>(
         Editable<S, T, U> kind,
         S subject,
@@ -33,16 +34,39 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
                 .isPresent()) {
             throw new StepPlan.FailedException(Phrase.of("config.shared.outdated"));
         }
-        var conflict = conflict(fields);
+        var conflict = firstConflict(changes.stream(), withMembers(fields, server));
         if (conflict.isPresent()) {
             throw new StepPlan.FailedException(conflict.get());
         }
-        kind.update(server, subject, kind.fromFields(fields.with(changes)), present.etag());
+        if (members().isEmpty() || clusterWide().findAny().isPresent()) {
+            kind.update(server, subject, kind.fromFields(fields.with(changes)), present.etag());
+        }
+        members().forEach(member -> MemberKeys.write(server, subject, member, changes));
+    }
+
+    private Stream<FieldChange> clusterWide() {
+        return changes.stream().filter(change -> !change.is(SharedConfig.Section.MEMBERS));
+    }
+
+    private List<String> members() {
+        return changes.stream()
+                .map(change -> change.field().member())
+                .filter(member -> !member.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private SharedConfig withMembers(SharedConfig fields, ServerApi server) {
+        var all = fields;
+        for (var member : members()) {
+            all = all.withMember(member, MemberKeys.read(server, subject, member));
+        }
+        return all;
     }
 
     /// Reads the stored configuration; blocks.
     SharedConfig read(ServerApi server) {
-        return kind.fields(kind.get(server, subject).value());
+        return withMembers(kind.fields(kind.get(server, subject).value()), server);
     }
 
     /// Compares both parts: the ETag tells what the user has edited, and the value what the plan
@@ -53,9 +77,14 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
                 && (planned.etag().isEmpty() || planned.etag().equals(present.etag()));
     }
 
+    /// Returns which cluster-wide field has been given a third value.
     Optional<Phrase> conflict(SharedConfig present) {
-        return changes.stream()
-                .filter(change -> change.conflictsWith(present))
+        return firstConflict(clusterWide(), present);
+    }
+
+    private static Optional<Phrase> firstConflict(
+            Stream<FieldChange> changes, SharedConfig present) {
+        return changes.filter(change -> change.conflictsWith(present))
                 .findFirst()
                 .map(change -> Phrase.of("config.shared.conflict", change.field().name()));
     }

@@ -4,4 +4,4 @@ import dev.pileus.model.request.Plannable;
 
 /// The requests that the released `ChangeRequest` cannot permit. Plan files hold them in format 2.
 public sealed interface InternalRequest extends Plannable
-        permits CopyRequest, IsoRequest, ResourceRequest {}
+        permits CopyRequest, FieldEdit, IsoRequest, ResourceRequest {}

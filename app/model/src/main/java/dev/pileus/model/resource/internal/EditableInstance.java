@@ -74,7 +74,15 @@ public record EditableInstance() implements Editable<Entity.Instance, Instance, 
     @Override
     public List<Impact> impacts(
             Entity.Instance subject, Instance user, List<FieldChange> changes, ClusterImage image) {
-        return changes.isEmpty() ? List.of() : List.of(Impact.CHANGED);
+        var after = fields(user).with(changes);
+        var before = after.with(changes.stream().map(FieldChange::reversed).toList());
+        var profiles = ResourceKinds.PROFILE;
+        return profiles
+                .expanded(user.project(), before, image)
+                .changesTo(profiles.expanded(user.project(), after, image))
+                .stream()
+                .map(ProfileKind::impact)
+                .toList();
     }
 
     @Override

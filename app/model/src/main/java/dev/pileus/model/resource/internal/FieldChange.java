@@ -18,6 +18,10 @@ public record FieldChange(Field field, Map<String, String> before, Map<String, S
         return field.section() == section;
     }
 
+    public FieldChange reversed() {
+        return new FieldChange(field, /* before= */ after, /* after= */ before);
+    }
+
     /// Returns whether the field has been given a third value meanwhile.
     public boolean conflictsWith(SharedConfig present) {
         return !present.get(field).equals(before) && !present.get(field).equals(after);

@@ -88,8 +88,8 @@ public final class ProfileKind extends EntityKind<Entity.Profile, Profile, Profi
             Entity.Profile subject, Instance user, List<FieldChange> changes, ClusterImage image) {
         var names = user.profiles();
         int position = names.indexOf(subject.name());
-        var below = merged(subject, names.subList(0, position), image);
-        var above = merged(subject, names.subList(position + 1, names.size()), image);
+        var below = merged(subject.project(), names.subList(0, position), image);
+        var above = merged(subject.project(), names.subList(position + 1, names.size()), image);
         above.putAll(SharedConfig.of("", user.config(), user.devices()).fields());
         return changes.stream()
                 .filter(change ->
@@ -108,11 +108,11 @@ public final class ProfileKind extends EntityKind<Entity.Profile, Profile, Profi
 
     /// Returns the fields of some profiles, of which a later one overrides an earlier one.
     private Map<Field, Map<String, String>> merged(
-            Entity.Profile subject, List<String> profiles, ClusterImage image) {
+            String project, List<String> profiles, ClusterImage image) {
         var fields = new HashMap<Field, Map<String, String>>();
         for (var name : profiles) {
             image.definitions()
-                    .profile(subject.project(), name)
+                    .profile(project, name)
                     .ifPresent(
                             profile -> fields.putAll(SharedConfig.of(profile.writable()).fields()));
         }
@@ -126,7 +126,19 @@ public final class ProfileKind extends EntityKind<Entity.Profile, Profile, Profi
         return "none".equals(value.get("type")) ? Map.of() : value;
     }
 
-    private static Impact impact(FieldChange change) {
+    /// Returns an instance's own fields on top of those of the profiles that they list.
+    SharedConfig expanded(String project, SharedConfig own, ClusterImage image) {
+        var fields =
+                merged(
+                        image.definitions().home(project, "features.profiles"),
+                        own.list("profiles"),
+                        image);
+        fields.putAll(own.fields());
+        fields.replaceAll((_, value) -> effective(value, Map.of()));
+        return new SharedConfig(fields);
+    }
+
+    static Impact impact(FieldChange change) {
         if (!change.is(Section.DEVICES)
                 || change.keys().stream().allMatch(LIVE.asMatchPredicate())) {
             return Impact.CHANGED;

@@ -1,19 +1,22 @@
 package dev.pileus.model.resource.internal;
 
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 /// A project.
-public final class ProjectKind extends EntityKind<Entity.Project, Project, ConfigUpdate> {
+public final class ProjectKind extends EntityKind<Entity.Project, Project, ConfigUpdate>
+        implements SharedKind<Entity.Project, Project, ConfigUpdate> {
     ProjectKind() {
         super(
                 new Descriptor<>(
@@ -59,7 +62,31 @@ public final class ProjectKind extends EntityKind<Entity.Project, Project, Confi
     }
 
     @Override
-    public Optional<Function<Project, SharedConfig>> history() {
-        return Optional.of(project -> SharedConfig.of(project.writable()));
+    public SharedConfig toFields(ConfigUpdate update) {
+        return SharedConfig.of(update);
+    }
+
+    @Override
+    public ConfigUpdate fromFields(SharedConfig fields) {
+        return fields.asConfigUpdate();
+    }
+
+    @Override
+    public List<Instance> users(Entity.Project subject, ClusterImage image) {
+        return image.instances().stream()
+                .filter(one -> one.project().equals(subject.name()))
+                .toList();
+    }
+
+    /// Returns none: servers refuse a limit or restriction that an existing instance violates.
+    @Override
+    public List<Impact> impacts(
+            Entity.Project subject, Instance user, List<FieldChange> changes, ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    public List<Doubt> doubts(Entity.Project subject, ClusterImage image) {
+        return List.of();
     }
 }

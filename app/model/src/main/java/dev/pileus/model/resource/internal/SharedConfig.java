@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 /// @param fields the keys of each device, and the items of each list by their position from 1; any
 ///   other field has its value under the empty key
 public record SharedConfig(Map<Field, Map<String, String>> fields) {
-    private static final Field DESCRIPTION = new Field(Section.DESCRIPTION, "description");
+    public static final SharedConfig EMPTY = new SharedConfig(Map.of());
+    public static final Field DESCRIPTION = new Field(Section.DESCRIPTION, "description");
 
     public SharedConfig {
         fields = Map.copyOf(fields);
@@ -28,11 +30,31 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
         CONFIG,
         /// Any other top-level key, whose list is compared and merged as a whole.
         LISTS,
-        DESCRIPTION
+        DESCRIPTION,
+        /// The keys of a network or pool that one member has for itself; not in the document.
+        MEMBERS
     }
 
     /// The unit in which edits are compared and merged: a whole device, a key or the description.
-    public record Field(Section section, String name) {}
+    public record Field(Section section, String name) {
+        public static Field ofKey(String key) {
+            return new Field(Section.CONFIG, key);
+        }
+
+        public static Field ofMember(String member, String key) {
+            return new Field(Section.MEMBERS, member + "/" + key);
+        }
+
+        /// Returns the member whose key this is; empty for a cluster-wide field.
+        public String member() {
+            return section == Section.MEMBERS ? name.substring(0, name.indexOf('/')) : "";
+        }
+
+        /// Returns the name without the member.
+        public String key() {
+            return section == Section.MEMBERS ? name.substring(name.indexOf('/') + 1) : name;
+        }
+    }
 
     public static SharedConfig of(ConfigUpdate update) {
         return of(update.description(), update.config(), Map.of());
@@ -60,6 +82,25 @@ public record SharedConfig(Map<Field, Map<String, String>> fields) {
     /// Returns a field's value; empty if it is not set.
     public Map<String, String> get(Field field) {
         return fields.getOrDefault(field, Map.of());
+    }
+
+    /// Returns the value of a key or of the description; empty if it is not set.
+    public String value(Field field) {
+        return text(get(field));
+    }
+
+    /// Returns a copy that has the keys of `own` as those of a member.
+    public SharedConfig withMember(String member, SharedConfig own) {
+        var all = new HashMap<>(only(field -> !field.member().equals(member)).fields);
+        own.section(Section.CONFIG, value -> value)
+                .forEach((key, value) -> all.put(Field.ofMember(member, key), value));
+        return new SharedConfig(all);
+    }
+
+    public SharedConfig only(Predicate<Field> kept) {
+        var some = new HashMap<>(fields);
+        some.keySet().removeIf(kept.negate());
+        return new SharedConfig(some);
     }
 
     /// Returns what must change to arrive at `after`, devices first.

@@ -83,9 +83,11 @@ public interface SharedKind<S extends Subject, T, U extends Record>
         /// Returns the impact of changed keys, of which each disrupts unless it is known not to.
         static List<Impact> ofKeys(List<FieldChange> changes, Pattern harmless, Phrase disruption) {
             return changes.stream()
-                    .filter(change -> change.is(SharedConfig.Section.CONFIG))
+                    .filter(change ->
+                            change.is(SharedConfig.Section.CONFIG)
+                                    || change.is(SharedConfig.Section.MEMBERS))
                     .map(change ->
-                            harmless.matcher(change.field().name()).matches()
+                            harmless.matcher(change.field().key()).matches()
                                     ? new Impact(Phrase.of("config.impact.harmless"), false)
                                     : new Impact(disruption, true))
                     .toList();

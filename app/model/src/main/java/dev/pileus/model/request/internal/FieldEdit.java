@@ -1,0 +1,74 @@
+package dev.pileus.model.request.internal;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.forms.internal.ConfigForm;
+import dev.pileus.model.forms.internal.FormTarget;
+import dev.pileus.model.forms.internal.KeyEffect;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.KindReview;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.resource.internal.SharedConfig;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Changes single fields of an instance, profile, project, network or pool, and keeps all others as
+/// the server has them at that moment.
+///
+/// @param afterRestart the changed keys that a running instance gets only when it restarts
+public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> afterRestart)
+        implements InternalRequest {
+    public FieldEdit {
+        changes = List.copyOf(changes);
+        afterRestart = List.copyOf(afterRestart);
+        if (FormTarget.of(subject).isEmpty()) {
+            throw new IllegalArgumentException(subject + " has no form");
+        }
+    }
+
+    public FieldEdit(Entity subject, List<FieldChange> changes) {
+        this(subject, changes, List.of());
+    }
+
+    /// Returns the request that saves the draft of a form.
+    public static FieldEdit of(ConfigForm form) {
+        return new FieldEdit(
+                form.subject(), form.draft().changes(), form.changedKeys(KeyEffect.RESTART));
+    }
+
+    @Override
+    public boolean needsAdministrator() {
+        return ResourceKinds.isClusterWide(subject);
+    }
+
+    @Override
+    public SharedEdit draft(ClusterImage image, PlanningContext context) {
+        var target = FormTarget.of(subject).orElseThrow();
+        var running = target.configured(image).stream().filter(Instance::isUp).toList();
+        var cautions = new ArrayList<Remark>();
+        if (!running.isEmpty() && !afterRestart.isEmpty()) {
+            cautions.add(caution("forms.plan.restart", afterRestart));
+        }
+        var refused =
+                changes.stream()
+                        .filter(change -> change.is(SharedConfig.Section.CONFIG))
+                        .map(change -> change.field().key())
+                        .filter(KeyEffect::needsStoppedMachine)
+                        .toList();
+        if (!refused.isEmpty() && running.stream().anyMatch(Instance::isVirtualMachine)) {
+            cautions.add(caution("forms.plan.stop", refused));
+        }
+        return SharedEdit.of(target.write(changes), image)
+                .with(new KindReview(List.of(), cautions, List.of()));
+    }
+
+    private static Remark caution(String text, List<String> keys) {
+        return new Remark(Tone.CAUTION, Phrase.of(text, String.join(", ", keys)));
+    }
+}
