@@ -10,6 +10,7 @@ import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.config.YamlDocument.MalformedException;
 import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.forms.internal.YamlTyping;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.ConfigDocuments;
@@ -127,10 +128,7 @@ public final class ConfigEditor implements Content {
             document.parse(text);
             state.set(new State(edited, NO_REMARK, false, edited.isChanged(), false));
         } catch (MalformedException malformed) {
-            var remark =
-                    malformed.line() > 0
-                            ? Phrase.of("config.badLine", malformed.line(), malformed.fault())
-                            : Phrase.of("config.bad", malformed.fault());
+            var remark = YamlTyping.explain(text, malformed.line(), malformed.fault());
             state.set(new State(edited, remark, true, false, false));
         }
     }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.config;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.forms.internal.YamlArea;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.text.Messages;

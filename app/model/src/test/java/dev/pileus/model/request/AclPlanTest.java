@@ -189,7 +189,9 @@ class AclPlanTest {
                                                 "nic",
                                                 "network",
                                                 "br0",
-                                                "name", "eth0", "limits.max",
+                                                "name",
+                                                "eth0",
+                                                "limits.max",
                                                 "1Mbit"))
                                 .isNoticed())
                 .isFalse();

@@ -1,23 +1,27 @@
-package dev.pileus.desktop.config;
+package dev.pileus.desktop.forms.internal;
 
+import dev.pileus.model.forms.internal.YamlTyping;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyEvent;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
 import org.fxmisc.richtext.LineNumberFactory;
 import org.fxmisc.richtext.model.StyleSpans;
 import org.fxmisc.richtext.model.StyleSpansBuilder;
 
-/// An editor that colours YAML.
-final class YamlArea extends CodeArea {
+/// An editor that colours and indents YAML.
+public final class YamlArea extends CodeArea {
     private static final Pattern TOKENS =
             Pattern.compile(
                     "(?<comment>#.*)|(?<key>(?m)^\\s*(?:- )?[\\w./-]+(?=:))"
                             + "|(?<text>\"[^\"\\n]*\"|'[^'\\n]*')");
 
-    YamlArea(String text) {
+    public YamlArea(String text) {
         getStyleClass().add("yaml");
         setParagraphGraphicFactory(LineNumberFactory.get(this));
         textProperty()
@@ -26,21 +30,39 @@ final class YamlArea extends CodeArea {
                         setStyleSpans(0, colours(now));
                     }
                 });
+        addEventFilter(KeyEvent.KEY_PRESSED, this::indent);
         show(text);
     }
 
-    VirtualizedScrollPane<YamlArea> scrolled() {
+    private void indent(KeyEvent pressed) {
+        if (!isEditable()) {
+            return;
+        }
+        if (new KeyCodeCombination(KeyCode.ENTER).match(pressed)) {
+            pressed.consume();
+            replaceSelection("");
+            int caret = getCaretPosition();
+            int start = caret - getCaretColumn();
+            replaceText(start, caret, YamlTyping.breakLine(getText(start, caret)));
+            requestFollowCaret();
+        } else if (new KeyCodeCombination(KeyCode.TAB).match(pressed)) {
+            pressed.consume();
+            insertText(getCaretPosition(), YamlTyping.INDENT);
+        }
+    }
+
+    public VirtualizedScrollPane<YamlArea> scrolled() {
         return new VirtualizedScrollPane<>(this);
     }
 
-    void show(String text) {
+    public void show(String text) {
         replaceText(text);
         getUndoManager().forgetHistory();
         moveTo(0);
     }
 
     /// Highlights the non-blank lines that do not occur in another text.
-    void markUnlike(String other) {
+    public void markUnlike(String other) {
         var known = other.lines().collect(Collectors.toSet());
         for (int line = 0; line < getParagraphs().size(); line++) {
             var text = getText(line);

@@ -1,0 +1,64 @@
+package dev.pileus.desktop.forms.internal;
+
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.forms.internal.FormTarget;
+import dev.pileus.model.forms.internal.KeyMetadata;
+import dev.pileus.model.store.Subject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+
+/// The forms of one connection. Keeps each draft until it is saved or discarded. FX thread only.
+public final class ConfigForms {
+    private final ClusterContext context;
+    private final Map<Subject, FormEditor> editors = new HashMap<>();
+    private final List<Function<FormEditor, Content>> parts = new ArrayList<>();
+    private final ObjectProperty<KeyMetadata> metadata =
+            new SimpleObjectProperty<>(KeyMetadata.NONE);
+
+    public ConfigForms(ClusterContext context) {
+        this.context = context;
+        context.plans()
+                .onSuccess(change -> {
+                    if (change instanceof SharedEdit edit) {
+                        Optional.ofNullable(editors.get(edit.subject()))
+                                .ifPresent(editor -> editor.saved(edit.write().changes()));
+                    }
+                });
+    }
+
+    public static boolean hasForm(Subject subject) {
+        return FormTarget.of(subject).isPresent();
+    }
+
+    /// Adds content below the resources of instances and profiles.
+    public void addPart(Function<FormEditor, Content> part) {
+        parts.add(part);
+    }
+
+    /// Returns the form of a subject that [has one][#hasForm].
+    public Content pane(Subject subject) {
+        return (messages, lifetime) -> {
+            var editor = editor(subject);
+            editor.open(lifetime);
+            return new FormPane(editor, parts, messages, lifetime).node();
+        };
+    }
+
+    public FormEditor editor(Subject subject) {
+        return editors.computeIfAbsent(
+                subject,
+                _ -> new FormEditor(FormTarget.of(subject).orElseThrow(), context, metadata));
+    }
+
+    KeyMetadata metadata() {
+        return metadata.get();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.pileus.desktop.forms.internal;
+
+import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.text.Messages;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.geometry.HPos;
+import javafx.scene.Node;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+
+/// The five columns in which the rows of a form line up.
+public final class FormColumns {
+    private static final List<Integer> PERCENT = List.of(25, 21, 18, 20, 16);
+
+    private FormColumns() {}
+
+    /// Returns a row of name, value, origin, effect and action, or the first of them.
+    public static GridPane row(Node... cells) {
+        var row = Widgets.styled(new GridPane(14, 4), "form-row");
+        for (int percent : PERCENT) {
+            var column = new ColumnConstraints();
+            column.setPercentWidth(percent);
+            row.getColumnConstraints().add(column);
+        }
+        row.getColumnConstraints().getLast().setHalignment(HPos.RIGHT);
+        row.addRow(0, cells);
+        return row;
+    }
+
+    static GridPane heads(Messages messages) {
+        return row(
+                Stream.of("setting", "value", "origin", "effect")
+                        .map(head ->
+                                Widgets.label(messages.text("forms.head." + head), "form-head"))
+                        .toArray(Node[]::new));
+    }
+}
