@@ -2,7 +2,6 @@ package dev.pileus.desktop;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -16,9 +15,8 @@ import javafx.scene.control.TableView;
 /// Finds the texts of a scene that cannot be read in full: those that end in an ellipsis, and those
 /// that reach beyond the side of a table, a scroll pane, a row of tabs or the window.
 final class CutTexts {
-    /// The style classes of free text of any length, which may be shortened if a tooltip has it.
-    private static final Set<String> FREE_TEXT =
-            Set.of("excerpt", "column-message", "column-description");
+    /// The style class of free text of any length, which may be shortened if a tooltip has it.
+    private static final String FREE_TEXT = "excerpt";
 
     private CutTexts() {}
 
@@ -58,8 +56,7 @@ final class CutTexts {
     }
 
     private static boolean isExcerpt(Labeled label) {
-        return label.getTooltip() != null
-                && label.getStyleClass().stream().anyMatch(FREE_TEXT::contains);
+        return label.getTooltip() != null && label.getStyleClass().contains(FREE_TEXT);
     }
 
     private static Bounds boundsOf(Node node) {

@@ -1,40 +1,61 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.desktop.theme.TextRuler;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.text.Font;
-import javafx.scene.text.Text;
 
-/// Fits each column to its texts, within limits, until the user resizes it; the last column takes
-/// the remaining width. If the columns need more, the table scrolls instead of squeezing them.
+/// Fits each column to its texts until the user resizes it; the last column takes the remaining
+/// width. When space runs out, free text is shortened, then dispensable columns are hidden, and
+/// only then does the table scroll.
 final class ColumnFit {
     /// Pixels reserved for the vertical scroll bar, whether or not it is visible.
     private static final double SCROLL_BAR = 18;
 
-    private static final double WIDEST = 300;
+    /// Pixels that a column other than the first keeps at most when space runs out.
+    private static final double WIDEST = 380;
 
-    /// Pixels that the last column keeps when space runs out; more if its header is wider.
-    private static final double LEAST = 80;
+    /// Pixels that a column of free text keeps when space runs out.
+    private static final double EXCERPT = 160;
 
     private static final double DEFAULT_WIDTH = 80;
 
     /// Horizontal padding of a cell in pixels, with a small margin.
-    private static final double PADDING = 22;
+    private static final double PADDING = 20;
 
-    /// Width in pixels of one character in the monospaced font (style class `mono`), rounded up.
-    private static final double MONOSPACED_LETTER = 8;
+    /// Pixels that a header needs besides its padding, mainly for the arrow of the sort order.
+    private static final double ARROW = 16;
+
+    private static final Set<String> FREE_TEXT = Set.of("message", "description", "error");
 
     private final TableView<?> view;
-    private final Text ruler = new Text();
+    private final TextRuler ruler;
+    private final List<String> dispensable;
     private final Map<TableColumn<?, ?>, Double> needed = new HashMap<>();
     private final Map<TableColumn<?, ?>, Double> chosen = new HashMap<>();
+
+    /// The columns that are hidden only for lack of space.
+    private final Set<TableColumn<?, ?>> displaced = new HashSet<>();
+
     private boolean fitting;
 
-    ColumnFit(TableView<?> view) {
+    /// Creates the fitting of a table.
+    ///
+    /// @param dispensable the IDs of the columns that may be hidden, in that order
+    ColumnFit(TableView<?> view, TextRuler ruler, List<String> dispensable) {
         this.view = view;
-        ruler.setFont(new Font(12.5));
+        this.ruler = ruler;
+        this.dispensable = List.copyOf(dispensable);
+    }
+
+    /// Returns whether a column holds text of any length, of which the beginning may suffice.
+    static boolean isFreeText(String column) {
+        return FREE_TEXT.contains(column);
     }
 
     /// Starts fitting the columns. Call it after all columns have been added.
@@ -42,8 +63,8 @@ final class ColumnFit {
         view.setColumnResizePolicy(TableView.UNCONSTRAINED_RESIZE_POLICY);
         view.widthProperty().addListener((_, _, _) -> fit());
         for (var column : view.getColumns()) {
-            makeRoom(column, column.getText(), false, 0);
-            column.visibleProperty().addListener((_, _, _) -> fit());
+            makeRoom(column, column.getText(), TextRuler.Style.HEADING, ARROW);
+            column.visibleProperty().addListener((_, _, _) -> toggled(column));
             column.widthProperty()
                     .addListener((_, _, width) -> resized(column, width.doubleValue()));
         }
@@ -52,19 +73,13 @@ final class ColumnFit {
 
     /// Widens a column for a text, unless the user has chosen its width.
     ///
-    /// @param graphic width in pixels of the graphic before the text
-    void makeRoom(TableColumn<?, ?> column, String text, boolean monospaced, double graphic) {
-        double letters = monospaced ? text.length() * MONOSPACED_LETTER + PADDING : measure(text);
-        double width = Math.min(WIDEST, letters + graphic);
+    /// @param graphic width in pixels of the graphic beside the text
+    void makeRoom(TableColumn<?, ?> column, String text, TextRuler.Style style, double graphic) {
+        double width = ruler.width(text, style) + PADDING + graphic;
         if (width > needed.getOrDefault(column, 0.0)) {
             needed.put(column, width);
             fit();
         }
-    }
-
-    private double measure(String text) {
-        ruler.setText(text);
-        return ruler.getLayoutBounds().getWidth() + PADDING;
     }
 
     /// Returns the column width in pixels that the user has set, or 0. Excludes the width that the
@@ -79,11 +94,22 @@ final class ColumnFit {
         }
     }
 
+    /// Returns whether a column is shown, or would be in a wider table.
+    boolean isWanted(TableColumn<?, ?> column) {
+        return column.isVisible() || displaced.contains(column);
+    }
+
     /// Returns a column's width as set by the user or needed by its texts, rounded up to whole
     /// pixels as the table draws it.
     private double width(TableColumn<?, ?> column) {
         double wanted = chosen.getOrDefault(column, needed.getOrDefault(column, 0.0));
         return Math.ceil(Math.max(column.getMinWidth(), wanted));
+    }
+
+    private double least(TableColumn<?, ?> column) {
+        return chosen.containsKey(column) || column.equals(view.getColumns().getFirst())
+                ? width(column)
+                : Math.min(width(column), isFreeText(column.getId()) ? EXCERPT : WIDEST);
     }
 
     private void resized(TableColumn<?, ?> column, double width) {
@@ -93,29 +119,63 @@ final class ColumnFit {
         }
     }
 
+    /// Fixes the width of a dispensable column that the user shows, so that it is not hidden again.
+    private void toggled(TableColumn<?, ?> column) {
+        if (!fitting && column.isVisible() && dispensable.contains(column.getId())) {
+            chosen.put(column, least(column));
+        }
+        fit();
+    }
+
     private void fit() {
-        var visible = view.getVisibleLeafColumns();
-        if (fitting || visible.isEmpty()) {
+        if (fitting) {
             return;
         }
         fitting = true;
-        double room = view.getWidth() - SCROLL_BAR;
-        for (var column : visible.subList(0, visible.size() - 1)) {
-            room -= resize(column, width(column));
+        double spare = Math.max(0, displace());
+        var visible = view.getVisibleLeafColumns();
+        for (var column : visible) {
+            double more =
+                    column.equals(visible.getLast())
+                            ? spare
+                            : Math.min(spare, width(column) - least(column));
+            resize(column, least(column) + more);
+            spare -= more;
         }
-        var last = visible.getLast();
-        double least =
-                chosen.getOrDefault(
-                        last,
-                        Math.max(Math.min(LEAST, width(last)), Math.ceil(measure(last.getText()))));
-        resize(last, Math.max(least, Math.floor(room)));
         fitting = false;
     }
 
-    /// Sets a column's width and returns it. Avoids the default width, at which JavaFX auto-sizes
-    /// the column, because that would be mistaken for a resize by the user.
-    private static double resize(TableColumn<?, ?> column, double width) {
-        column.setPrefWidth(width == DEFAULT_WIDTH ? width + 1 : width);
-        return column.getPrefWidth();
+    /// Hides as many dispensable columns as needed, and returns the pixels that are then to spare.
+    private double displace() {
+        var wanted = view.getColumns().stream().filter(this::isWanted).toList();
+        double spare =
+                Math.floor(view.getWidth())
+                        - SCROLL_BAR
+                        - wanted.stream().mapToDouble(this::least).sum();
+        var candidates =
+                wanted.stream()
+                        .filter(column -> dispensable.contains(column.getId()))
+                        .filter(column ->
+                                !chosen.containsKey(column)
+                                        && !view.getSortOrder().contains(column))
+                        .sorted(
+                                Comparator.comparingInt(
+                                        column -> dispensable.indexOf(column.getId())))
+                        .toList();
+        displaced.clear();
+        for (var column : candidates) {
+            if (spare < 0 && view.getWidth() > 0) {
+                displaced.add(column);
+                spare += least(column);
+            }
+        }
+        wanted.forEach(column -> column.setVisible(!displaced.contains(column)));
+        return spare;
+    }
+
+    /// Sets a column's width. Avoids the default width, at which JavaFX auto-sizes the column,
+    /// because that would be mistaken for a resize by the user.
+    private static void resize(TableColumn<?, ?> column, double width) {
+        column.setPrefWidth(width == DEFAULT_WIDTH ? width - 1 : width);
     }
 }

@@ -1,8 +1,10 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.collections.ListChangeListener;
@@ -37,9 +40,8 @@ final class EntityTable<T> {
     /// The number of rows whose texts are measured to choose a column's width.
     private static final int MEASURED = 100;
 
-    /// Extra width in pixels for a cell with a status dot: the dot, the gap after it, and the
-    /// bolder text.
-    private static final double DOT = 26;
+    /// Extra width in pixels for a cell with a status dot: the dot and the gap after it.
+    private static final double DOT = 20;
 
     private final TableView<EntityRow<T>> view;
     private final Shell shell;
@@ -71,7 +73,7 @@ final class EntityTable<T> {
                                 .filter(column -> !column.manner().measured())
                                 .toList(),
                         messages);
-        fit = new ColumnFit(view);
+        fit = new ColumnFit(view, new TextRuler(messages.language()), listing.dispensable());
         for (var column : listing.columns()) {
             var usual = ColumnMemory.State.usual(column);
             var state = columns.getOrDefault(column.id(), usual);
@@ -109,12 +111,21 @@ final class EntityTable<T> {
     }
 
     private void makeRoom(Column<T> column, TableColumn<EntityRow<T>, T> shown) {
-        double dot = column.manner().dot().isPresent() ? DOT : 0;
+
         rows.all().stream()
                 .limit(MEASURED)
                 .map(row -> messages.text(column.text().apply(row.value().get())))
                 .max(Comparator.comparingInt(String::length))
-                .ifPresent(longest -> fit.makeRoom(shown, longest, column.manner().code(), dot));
+                .ifPresent(longest -> makeRoom(column, shown, longest));
+    }
+
+    private void makeRoom(Column<T> column, TableColumn<EntityRow<T>, T> shown, String text) {
+        var plain = column.id().equals("name") ? TextRuler.Style.BOLD : TextRuler.Style.PLAIN;
+        fit.makeRoom(
+                shown,
+                text,
+                column.manner().code() ? TextRuler.Style.CODE : plain,
+                column.manner().dot().isPresent() ? DOT : 0);
     }
 
     void narrow(TableFilter wanted) {
@@ -159,7 +170,7 @@ final class EntityTable<T> {
     }
 
     private ColumnMemory.State state(TableColumn<?, ?> column) {
-        return new ColumnMemory.State(fit.chosen(column), column.isVisible());
+        return new ColumnMemory.State(fit.chosen(column), fit.isWanted(column));
     }
 
     private TableColumn<EntityRow<T>, T> column(Column<T> column, boolean visible) {
@@ -170,7 +181,8 @@ final class EntityTable<T> {
         shown.setMinWidth(60);
         shown.setVisible(visible);
         shown.setCellValueFactory(cell -> cell.getValue().value());
-        shown.setCellFactory(_ -> new ValueCell<>(column, messages));
+        shown.setCellFactory(
+                _ -> new ValueCell<>(column, messages, text -> makeRoom(column, shown, text)));
         shown.setComparator(column.comparator(messages));
         return shown;
     }
@@ -278,15 +290,17 @@ final class EntityTable<T> {
         }
     }
 
-    /// Shows a column's text for one row, with a dot if the column has one. A truncated text is
-    /// shown in full in a tooltip.
+    /// Shows a column's text for one row, with a dot if the column has one. A truncated text asks
+    /// for a wider column, and is shown in full in a tooltip.
     private static final class ValueCell<T> extends TableCell<EntityRow<T>, T> {
         private final Column<T> column;
         private final Messages messages;
         private final Region dot = new Region();
+        private final Consumer<String> widen;
         private @Nullable Tooltip whole;
 
-        ValueCell(Column<T> column, Messages messages) {
+        ValueCell(Column<T> column, Messages messages, Consumer<String> widen) {
+            this.widen = widen;
             this.column = column;
             this.messages = messages;
             dot.getStyleClass().add("dot");
@@ -299,6 +313,18 @@ final class EntityTable<T> {
             }
             if (column.manner().code()) {
                 getStyleClass().add("mono");
+            }
+            if (ColumnFit.isFreeText(column.id())) {
+                getStyleClass().add("excerpt");
+            }
+        }
+
+        @Override
+        protected void layoutChildren() {
+            super.layoutChildren();
+            var text = getText();
+            if (text != null && isTextTruncated()) {
+                FxThread.later(() -> widen.accept(text));
             }
         }
 

@@ -166,6 +166,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     }
 
     @Override
+    public List<String> dispensable() {
+        return List.of("network", "disk", "cpu", "memory", "ipv4", "moves");
+    }
+
+    @Override
     public String filter() {
         return "status:running location:node1 -web";
     }

@@ -120,6 +120,20 @@ final class MemberTable implements TableDefinition<MemberTable.Row> {
     }
 
     @Override
+    public List<String> dispensable() {
+        return List.of(
+                "url",
+                "kernel",
+                "hardware",
+                "message",
+                "storage",
+                "version",
+                "groups",
+                "domain",
+                "roles");
+    }
+
+    @Override
     public String filter() {
         return "status:online domain:rack-a";
     }

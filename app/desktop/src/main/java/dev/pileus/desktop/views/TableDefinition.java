@@ -36,6 +36,17 @@ interface TableDefinition<T> {
 
     List<Column<T>> columns();
 
+    /// Returns the IDs of the columns that a narrow table hides, the least important first. By
+    /// default these are all but the first two and the message, from the right.
+    default List<String> dispensable() {
+        return columns().stream()
+                .skip(2)
+                .map(Column::id)
+                .filter(id -> !id.equals("message"))
+                .toList()
+                .reversed();
+    }
+
     /// Returns an example filter for the prompt of the filter field.
     String filter();
 
