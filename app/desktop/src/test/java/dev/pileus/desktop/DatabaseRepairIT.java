@@ -324,7 +324,7 @@ class DatabaseRepairIT {
     private static void triesAgainAfter(String failure, LiveConsole window) {
         window.awaitNotice(failure);
         new SceneRobot().clickOn("Details");
-        window.awaitSaid("Try the rest again");
+        window.awaitRetry();
         window.dismissNotices();
         window.click("#plan-acknowledgement");
     }

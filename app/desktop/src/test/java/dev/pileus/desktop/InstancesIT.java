@@ -74,6 +74,7 @@ class InstancesIT {
             window.awaitNotice("web was not created.");
             new SceneRobot().clickOn("Edit again");
             window.awaitClickable("#instance-image");
+            assertThat(window.saidIn(".wizard")).contains("web was not created.");
             window.dismissNotices();
             window.type("#instance-image", RealCluster.IMAGE);
             window.awaitSaid("Will be created on");
@@ -131,7 +132,7 @@ class InstancesIT {
         awaitInstance(window, Instance::isRunning);
         Files.createDirectory(folder);
         new SceneRobot().clickOn("Details");
-        window.awaitSaid("Try the rest again");
+        window.awaitRetry();
         window.photograph("instances-rest-" + cluster.getClass().getSimpleName());
         window.dismissNotices();
         window.click("#plan-run");

@@ -339,10 +339,19 @@ final class LiveConsole extends TestWindow {
                                         && Set.of("Close", "Cancel").contains(cancel.getText())));
     }
 
+    /// Waits until the plan dialog offers another attempt, of its only step or of the rest.
+    void awaitRetry() {
+        awaitShown(
+                "a retry",
+                () ->
+                        shows("#plan-run")
+                                && saidIn("#plan-run").getFirst().matches("Try (the rest )?again"));
+    }
+
     /// Has the rest done of what has failed, from the notice that tells so.
     void tryTheRestAgain() {
         robot().clickOn("Details");
-        awaitSaid("Try the rest again");
+        awaitRetry();
         dismissNotices();
         click("#plan-run");
     }

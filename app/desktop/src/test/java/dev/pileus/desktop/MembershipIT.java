@@ -140,7 +140,7 @@ class MembershipIT {
                 window.awaitNotice("custom volumes: late");
                 window.photograph("removal-refused-" + product);
                 robot.clickOn("Details");
-                window.awaitSaid("Try the rest again");
+                window.awaitRetry();
                 window.photograph("removal-again-" + product);
                 window.click("#plan-run");
                 window.awaitSaid("default/late");

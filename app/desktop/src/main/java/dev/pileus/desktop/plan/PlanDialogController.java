@@ -157,7 +157,7 @@ final class PlanDialogController {
                 new PlanTable(
                         table,
                         List.of(subject, action, place, meanwhile, why),
-                        messages.language().locale());
+                        messages.language());
         new PlanKeys(root, scroll, table).install();
         DialogScroll.fit(scroll);
         host.covered()
@@ -322,7 +322,8 @@ final class PlanDialogController {
         states.putAll(status.states());
         rows.showStates(messages.text("plan.state"), states, messages);
         ended.ifPresent(result -> {
-            run.setText(messages.text("plan.retry"));
+            run.setText(
+                    messages.text(table.getItems().size() > 1 ? "plan.retry" : "plan.retry.only"));
             var all = result.remarks();
             outcome.getChildren().setAll(drawn(all.stream().limit(MOST_LINES).toList()));
             if (all.size() > MOST_LINES) {

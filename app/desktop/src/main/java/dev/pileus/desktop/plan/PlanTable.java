@@ -1,8 +1,12 @@
 package dev.pileus.desktop.plan;
 
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class PlanTable {
     private static final int ROWS_SHOWN = 8;
     private static final double HEAD_HEIGHT = 34;
-    private static final int SHORT_NAME = 16;
-    private static final double SHORT_NAME_WIDTH = 170;
+    private static final double SCROLL_BAR = 18;
 
     private final TableView<PlanSheet.Row> table;
     private final Locale locale;
+    private final TextRuler ruler;
     private final Label nothing = new Label();
     private Map<Object, String> states = Map.of();
     private Map<Object, Tone> tones = Map.of();
+    private final List<Cells> drawn = new ArrayList<>();
+
+    /// The text and the style class of a column's cells.
+    private record Cells(
+            Function<PlanSheet.Row, String> text, Function<PlanSheet.Row, String> style) {}
 
     /// Sets up the table of the plan dialog.
     ///
@@ -37,12 +46,13 @@ final class PlanTable {
     PlanTable(
             TableView<PlanSheet.Row> table,
             List<TableColumn<PlanSheet.Row, PlanSheet.Row>> columns,
-            Locale locale) {
+            Language language) {
         this.table = table;
-        this.locale = locale;
+        this.locale = language.locale();
+        this.ruler = new TextRuler(language);
         nothing.getStyleClass().add("quiet-text");
         table.setPlaceholder(nothing);
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
+        table.widthProperty().subscribe(() -> FxThread.later(this::fit));
         table.setSelectionModel(null);
         draw(columns.get(0), PlanSheet.Row::subject, _ -> "strong");
         draw(columns.get(1), PlanSheet.Row::action, PlanTable::tone);
@@ -61,17 +71,32 @@ final class PlanTable {
             column.setText(sheet.heads().get(i).toUpperCase(locale));
             column.setVisible(!sheet.heads().get(i).isEmpty());
         }
-        // Leaves the width that short names do not need to the actions.
-        boolean narrow =
-                sheet.heads().stream().skip(2).allMatch(String::isEmpty)
-                        && sheet.rows().stream()
-                                .allMatch(row -> row.subject().length() <= SHORT_NAME);
-        table.getColumns().getFirst().setMaxWidth(narrow ? SHORT_NAME_WIDTH : Integer.MAX_VALUE);
+
         nothing.setText(sheet.nothing());
         table.getItems().setAll(sheet.rows());
-        var rows = Math.clamp(sheet.rows().size(), 1, ROWS_SHOWN);
-        var height = HEAD_HEIGHT + rows * table.getFixedCellSize();
         table.setFocusTraversable(sheet.rows().size() > ROWS_SHOWN);
+        fit();
+    }
+
+    private void fit() {
+        var visible = table.getVisibleLeafColumns();
+        if (!visible.isEmpty()) {
+            double width = table.getWidth() > 0 ? table.getWidth() : table.getPrefWidth();
+            var fitted =
+                    PlanColumns.of(
+                            visible.stream().map(this::texts).toList(), width - SCROLL_BAR, ruler);
+            for (int index = 0; index < visible.size(); index++) {
+                var column = visible.get(index);
+                column.setMinWidth(fitted.widths().get(index));
+                column.setMaxWidth(column.getMinWidth());
+                column.setPrefWidth(column.getMinWidth());
+            }
+            table.setFixedCellSize(fitted.rowHeight());
+        }
+        var height =
+                HEAD_HEIGHT
+                        + Math.clamp(table.getItems().size(), 1, ROWS_SHOWN)
+                                * table.getFixedCellSize();
         table.setMinHeight(height);
         table.setPrefHeight(height);
     }
@@ -90,8 +115,19 @@ final class PlanTable {
             var column = table.getColumns().getLast();
             column.setText(head.toUpperCase(locale));
             column.setVisible(true);
+            fit();
             table.refresh();
         }
+    }
+
+    private PlanColumns.Texts texts(TableColumn<PlanSheet.Row, ?> column) {
+        var cells = drawn.get(table.getColumns().indexOf(column));
+        var rows = table.getItems();
+        boolean bold = rows.stream().map(cells.style()).anyMatch("strong"::equals);
+        return new PlanColumns.Texts(
+                column.getText(),
+                rows.stream().map(cells.text()).toList(),
+                bold ? TextRuler.Style.BOLD : TextRuler.Style.PLAIN);
     }
 
     private String lastText(PlanSheet.Row row) {
@@ -119,16 +155,18 @@ final class PlanTable {
         return row.tone() == Tone.DANGER ? "danger" : "strong";
     }
 
-    private static void draw(
+    private void draw(
             TableColumn<PlanSheet.Row, PlanSheet.Row> column,
             Function<PlanSheet.Row, String> text,
             Function<PlanSheet.Row, String> style) {
+        drawn.add(new Cells(text, style));
         column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
         column.setCellFactory(_ ->
                 new TableCell<>() {
                     private final Tooltip whole = new Tooltip();
 
                     {
+                        setWrapText(true);
                         whole.textProperty().bind(textProperty());
                         textTruncatedProperty().subscribe(cut -> setTooltip(cut ? whole : null));
                     }
