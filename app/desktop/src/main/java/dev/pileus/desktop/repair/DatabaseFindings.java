@@ -47,7 +47,7 @@ final class DatabaseFindings {
         table.getStyleClass().add("facts-table");
         for (int column = 0; column < HEADS.size(); column++) {
             var constraints = new ColumnConstraints();
-            constraints.setHgrow(column == 0 ? Priority.ALWAYS : Priority.SOMETIMES);
+            constraints.setHgrow(Priority.ALWAYS);
             table.getColumnConstraints().add(constraints);
         }
         table.addRow(0, heads());
@@ -87,20 +87,25 @@ final class DatabaseFindings {
 
     private Node[] heads() {
         return HEADS.stream()
-                .map(name -> {
-                    return Widgets.label(messages.text("repair.head." + name), "field-title");
-                })
+                .map(name ->
+                        whole(Widgets.label(messages.text("repair.head." + name), "field-title")))
                 .toArray(Node[]::new);
     }
 
     private static void row(GridPane table, Tone tone, String name, String... cells) {
         var dot = Widgets.dot(tone);
-        var first = new Label(name, dot);
+        var first = whole(new Label(name, dot));
         first.setGraphicTextGap(8);
         table.addRow(
                 table.getRowCount(),
-                Stream.concat(Stream.of(first), Stream.of(cells).map(Label::new))
+                Stream.concat(Stream.of(first), Stream.of(cells).map(Widgets::uncut))
                         .toArray(Node[]::new));
+    }
+
+    /// Keeps a label at its full width, so that the other cells wrap instead.
+    private static Label whole(Label label) {
+        label.setMinWidth(Label.USE_PREF_SIZE);
+        return label;
     }
 
     private Tone tone(DatabaseMember member) {

@@ -144,6 +144,11 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     }
 
     @Override
+    protected boolean isWide(Page page) {
+        return true;
+    }
+
+    @Override
     protected Node open(Page page, Messages messages, Lifetime shown) {
         shown.follow(cluster, image -> update(diagnosis.get().with(image)));
         lookWhoAnswers(shown);
