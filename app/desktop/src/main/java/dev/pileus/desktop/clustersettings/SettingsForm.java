@@ -93,8 +93,7 @@ final class SettingsForm {
 
     /// Adds boxes with remarks on the effects and risks of the edited values.
     SettingsForm remarks(Function<SettingRisks, List<Remark>> remarks) {
-        return changing(
-                "", remarks, all -> all.stream().map(one -> RemarkBox.of(one, messages)).toList());
+        return changing("", remarks, all -> RemarkBox.byTone(all, messages));
     }
 
     /// Adds nodes that are redrawn whenever an edit or a cluster update changes their content.

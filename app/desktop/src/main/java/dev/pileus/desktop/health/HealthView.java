@@ -10,11 +10,13 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.store.Entity;
@@ -23,6 +25,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -34,6 +37,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 /// Presents the health of the open cluster: as a view, as a badge in the navigation and as a label
 /// in the top bar. FX thread only.
 final class HealthView {
+    private static final Set<CheckId> OUTAGE =
+            Set.of(
+                    CheckId.of(CheckCode.MEMBER_OFFLINE),
+                    CheckId.of(CheckCode.MEMBER_SILENT),
+                    CheckId.of(CheckCode.NO_SPARE_VOTE));
+
     private final Shell shell;
     private final Commands commands;
     private final Content recent;
@@ -84,7 +93,8 @@ final class HealthView {
                     commands.checkAgain();
                 });
         offer("health.copy.action", MaterialDesignC.CONTENT_COPY, lifetime, this::copyCommand);
-        lifetime.follow(state, now -> shell.health().set(pill(now)));
+        lifetime.follow(state, _ -> showPill());
+        lifetime.follow(shell.silentMembers(), _ -> showPill());
         lifetime.atEnd(() -> shell.health().set(Optional.empty()));
     }
 
@@ -160,6 +170,36 @@ final class HealthView {
                             ? settled ? CountBadge.NONE : CountBadge.LOADING
                             : CountBadge.attention(serious(report), tone(report));
         };
+    }
+
+    private void showPill() {
+        var now = state.get();
+        shell.health()
+                .set(
+                        now instanceof HealthState.Checked(var report, _, _)
+                                        && serious(report) > 0
+                                        && !shell.silentMembers().get().isEmpty()
+                                ? pillBesideOutage(report)
+                                : pill(now));
+    }
+
+    /// Returns the label for the worst finding that the labels for silent members and for the
+    /// quorum do not state already.
+    private static Optional<Pill> pillBesideOutage(Assessment report) {
+        var all = pill(report);
+        return report.groups().stream()
+                .filter(group ->
+                        group.first().severity() != Severity.NOTE
+                                && !OUTAGE.contains(group.first().code()))
+                .findFirst()
+                .map(group ->
+                        new Pill(
+                                group.first().severity() == Severity.ERROR
+                                        ? Tone.DANGER
+                                        : Tone.CAUTION,
+                                group.headline(),
+                                all.brief(),
+                                all.hint()));
     }
 
     private static Optional<Pill> pill(HealthState state) {

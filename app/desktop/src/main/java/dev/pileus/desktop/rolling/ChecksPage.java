@@ -8,7 +8,6 @@ import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,19 +29,16 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
     private static final int MOST_ROWS = 12;
 
-    /// The maximum number of obstacles and cautions that get a box each; more would take seconds to
-    /// draw.
-    private static final int MOST_BOXES = 12;
-
     Node checks(BooleanProperty acknowledged, Runnable again) {
         var plan = page.plan();
         var content = new VBox(10);
         var nodes = content.getChildren();
         nodes.addAll(
-                boxes(
+                RemarkBox.byTone(
                         Stream.of(plan.obstacles(), page.unreached(), plan.cautions())
                                 .flatMap(List::stream)
-                                .toList()));
+                                .toList(),
+                        messages));
         nodes.add(
                 Widgets.row(
                         0,
@@ -67,22 +63,6 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                     nodes.add(box);
                 });
         return RollingNodes.styled(content);
-    }
-
-    /// Draws the first obstacles and cautions in a box each, and the rest together in one box,
-    /// since all must be readable.
-    private List<Node> boxes(List<Remark> remarks) {
-        var nodes = new ArrayList<Node>();
-        remarks.stream().limit(MOST_BOXES).forEach(one -> nodes.add(RemarkBox.of(one, messages)));
-        var rest = remarks.stream().skip(MOST_BOXES).toList();
-        if (!rest.isEmpty()) {
-            var lines = new Phrase.Joined("\n", rest.stream().map(Remark::sentences).toList());
-            nodes.add(
-                    RemarkBox.of(
-                            new Remark(rest.getFirst().tone(), Phrase.more(rest.size()), lines),
-                            messages));
-        }
-        return nodes;
     }
 
     private List<Gate> gates() {

@@ -213,7 +213,7 @@ final class RollingPage {
                 List.of(all, marker),
                 () -> {
                     var nodes = new ArrayList<Node>();
-                    all.stream().distinct().forEach(one -> nodes.add(RemarkBox.of(one, messages)));
+                    nodes.addAll(RemarkBox.byTone(all, messages));
                     marker.ifPresent(other ->
                             nodes.add(
                                     Widgets.button(
