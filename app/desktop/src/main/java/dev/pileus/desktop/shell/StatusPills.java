@@ -47,7 +47,7 @@ final class StatusPills {
     }
 
     /// Returns the width in pixels that the status labels need before any of them is shortened.
-    double fullWidth() {
+    private double fullWidth() {
         return pills.values().stream().mapToDouble(pill -> width(pill.text())).sum() + claimed();
     }
 

@@ -39,6 +39,9 @@ final class TopBarController {
     /// Width in pixels of the product name and the cluster details.
     private static final double DETAILS_WIDTH = 300;
 
+    /// Width in pixels that the status labels must have before the details are shown.
+    private static final double ROOM_FOR_PILLS = 420;
+
     private static final double BRAND_WIDTH = 132;
     private static final double PICKER_WIDTH = 272;
     private static final double NARROW_PICKER_WIDTH = 170;
@@ -151,8 +154,8 @@ final class TopBarController {
         project.setText(projectName(chosen));
     }
 
-    /// Lays out the status labels. As width runs out, first hides the product name and cluster
-    /// details, and then shortens the labels.
+    /// Lays out the status labels. They shorten as width runs out; what is left of the search field
+    /// does not depend on them, so that the field stays in place.
     private void makeRoom() {
         var pills = new StatusPills(messages);
         pills.addElastic(health, shell.health().get());
@@ -162,7 +165,7 @@ final class TopBarController {
         pills.add(rolling, shell.rolling().get());
         pills.add(mark, shell.mark().get());
         double room = bar.getWidth() - FIXED_WIDTH - (project.isVisible() ? PROJECT_WIDTH : 0);
-        boolean detailed = room - pills.fullWidth() >= DETAILS_WIDTH;
+        boolean detailed = room - ROOM_FOR_PILLS >= DETAILS_WIDTH;
         for (var part : List.of(brandName, clusterDetail)) {
             Widgets.show(part, detailed);
         }

@@ -103,6 +103,7 @@ class TopBarIT {
         try (var console =
                 SampleConsole.open(Desktop.fresh(settings), "--size", "1440x900", "--lang", "en")) {
             var pill = console.find("#health-pill", Labeled.class);
+            var search = inScene(console.node("#search")).getMinX();
             for (var text : List.of(finding.repeat(5), finding)) {
                 var words = Phrase.verbatim(text);
                 var worst = new Pill(Tone.DANGER, words, Phrase.verbatim("4"), words);
@@ -112,6 +113,7 @@ class TopBarIT {
                 assertThat(FxThread.ask(pill::getText))
                         .isEqualTo(text.equals(finding) ? finding : "4");
                 assertThat(FxThread.ask(pill::isTextTruncated)).isFalse();
+                assertThat(inScene(console.node("#search")).getMinX()).isEqualTo(search);
                 assertThat(inScene(console.node("#settings")).getMaxX()).isLessThanOrEqualTo(1440);
             }
             console.photograph("top-bar-finding");
