@@ -120,7 +120,10 @@ final class ReviewPage {
                         "cloud-save",
                         messages.text("cloud.review.save"),
                         () -> {
-                            var chooser = FileDialogs.suggesting("pileus-cloud.yaml");
+                            var chooser =
+                                    FileDialogs.suggesting(
+                                            messages.text("cloud.review.save"),
+                                            "pileus-cloud.yaml");
                             Optional.ofNullable(
                                             chooser.showSaveDialog(outcome.getScene().getWindow()))
                                     .ifPresent(file -> save(file.toPath(), outcome));

@@ -41,7 +41,7 @@ public final class HistoryView {
     private final Lifetime lifetime;
     private final ObjectProperty<HistoryFilter> filter =
             new SimpleObjectProperty<>(HistoryFilter.NONE);
-    private Function<String, Optional<Path>> chooser = HistoryView::askForFile;
+    private Function<String, Optional<Path>> chooser = this::askForFile;
     private Runnable readEarlier = () -> {};
 
     /// Creates the History view of a connection, without registering it.
@@ -172,8 +172,9 @@ public final class HistoryView {
                 : Phrase.of("history.unsaved", file.toString(), failure.toString());
     }
 
-    private static Optional<Path> askForFile(String name) {
-        var dialog = FileDialogs.suggesting(name);
+    private Optional<Path> askForFile(String name) {
+        var dialog =
+                FileDialogs.suggesting(shell.messages().get().text("history.menu.export"), name);
         var owner = Window.getWindows().stream().findFirst().orElse(null);
         return Optional.ofNullable(dialog.showSaveDialog(owner)).map(File::toPath);
     }

@@ -33,8 +33,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.stage.DirectoryChooser;
-import javafx.stage.FileChooser;
 
 /// The file browser of an instance: lists, uploads, downloads and deletes files, and opens the
 /// editor. Also uploads files dropped from the desktop.
@@ -147,7 +145,9 @@ final class FilesPane {
 
     private void chooseUpload() {
         var window = table.getScene().getWindow();
-        Optional.ofNullable(new FileChooser().showOpenMultipleDialog(window))
+        Optional.ofNullable(
+                        FileDialogs.files(messages.text("instances.files.upload"))
+                                .showOpenMultipleDialog(window))
                 .ifPresent(this::bring);
     }
 
@@ -271,7 +271,9 @@ final class FilesPane {
             selected().ifPresent(this::fetch);
             return;
         }
-        Optional.ofNullable(new DirectoryChooser().showDialog(table.getScene().getWindow()))
+        Optional.ofNullable(
+                        FileDialogs.folder(messages.text("instances.files.download"))
+                                .showDialog(table.getScene().getWindow()))
                 .ifPresent(place -> fetch(wanted, place.toPath()));
     }
 
@@ -284,11 +286,13 @@ final class FilesPane {
         var window = table.getScene().getWindow();
         var name = wanted.getKey();
         if (wanted.getValue().isFolder()) {
-            Optional.ofNullable(new DirectoryChooser().showDialog(window))
+            Optional.ofNullable(
+                            FileDialogs.folder(messages.text("instances.files.download"))
+                                    .showDialog(window))
                     .ifPresent(place -> fetch(List.of(path(wanted)), place.toPath()));
             return;
         }
-        var chooser = FileDialogs.suggesting(name);
+        var chooser = FileDialogs.suggesting(messages.text("instances.files.download"), name);
         Optional.ofNullable(chooser.showSaveDialog(window))
                 .ifPresent(file -> fetch(path(wanted), file.toPath()));
     }

@@ -75,21 +75,20 @@ public final class PlanFileActions {
     private void save(Plannable request, PlanningContext planning, Consumer<Remark> result) {
         var image = context.image();
         var name = context.clusterName();
-        SavedPlan plan;
-        try {
-            plan =
-                    SavedPlan.of(
-                            request,
-                            image,
-                            planning,
-                            PlannedCluster.of(name, context.connection(), image),
-                            messages());
-        } catch (PlanFileException refused) {
-            result.accept(new Remark(Tone.CAUTION, refused.words()));
-            return;
-        }
-        chooser.choose(messages(), plan.suggestedName())
-                .ifPresent(file -> write(plan, file, result));
+        var messages = messages();
+        context.start(
+                "plan for a file",
+                () ->
+                        SavedPlan.of(
+                                request,
+                                image,
+                                planning,
+                                PlannedCluster.of(name, context.connection(), image),
+                                messages),
+                plan ->
+                        chooser.choose(messages, plan.suggestedName())
+                                .ifPresent(file -> write(plan, file, result)),
+                refused -> result.accept(new Remark(Tone.CAUTION, words(refused))));
     }
 
     private void write(SavedPlan plan, Path file, Consumer<Remark> result) {
@@ -137,7 +136,10 @@ public final class PlanFileActions {
     }
 
     private static Optional<Path> askSystem(Messages messages, String suggested) {
-        var dialog = FileDialogs.suggesting(suggested);
+        var dialog =
+                FileDialogs.suggesting(
+                        messages.text(suggested.isEmpty() ? "planfile.open" : "planfile.save"),
+                        suggested);
         dialog.getExtensionFilters()
                 .add(
                         new FileChooser.ExtensionFilter(

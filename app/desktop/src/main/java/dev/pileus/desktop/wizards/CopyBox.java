@@ -39,7 +39,7 @@ public final class CopyBox {
         save.getStyleClass().add("plain");
         save.setMinWidth(Button.USE_PREF_SIZE);
         save.setOnAction(_ -> {
-            var chooser = FileDialogs.suggesting(name);
+            var chooser = FileDialogs.suggesting(messages.text("wizard.save"), name);
             Optional.ofNullable(chooser.showSaveDialog(save.getScene().getWindow()))
                     .ifPresent(file -> save.setText(messages.text(saved(file.toPath(), text))));
         });

@@ -37,7 +37,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +67,10 @@ public final class Form {
     ///
     /// @param hint a sentence that explains it
     public record Option<E>(E value, String id, Phrase title, Phrase hint) {}
+
+    Lifetime lifetime() {
+        return lifetime;
+    }
 
     /// Creates an empty form with the same language and lifetime, e.g. for the content of a choice.
     public Form part() {
@@ -160,7 +163,11 @@ public final class Form {
 
     /// Adds a field for a local file path, with a button that opens the system's file chooser.
     public Form file(String id, StringProperty value, Phrase prompt) {
-        return file(id, value, prompt, new FileChooser()::showOpenDialog);
+        return file(
+                id,
+                value,
+                prompt,
+                FileDialogs.files(messages.text("wizard.choose"))::showOpenDialog);
     }
 
     /// Adds a field for the path of a file to write, with a button that opens the system's chooser.
@@ -170,7 +177,9 @@ public final class Form {
                 value,
                 Phrase.verbatim(""),
                 window -> {
-                    var chooser = FileDialogs.suggesting(new File(value.get()).getName());
+                    var chooser =
+                            FileDialogs.suggesting(
+                                    messages.text("wizard.save"), new File(value.get()).getName());
                     return chooser.showSaveDialog(window);
                 });
     }
@@ -385,7 +394,7 @@ public final class Form {
         return label;
     }
 
-    private void follow(Runnable update, ObservableValue<?>... causes) {
+    void follow(Runnable update, ObservableValue<?>... causes) {
         update.run();
         for (var cause : causes) {
             lifetime.follow(cause, _ -> update.run());
