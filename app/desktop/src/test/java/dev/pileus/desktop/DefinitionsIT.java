@@ -102,6 +102,9 @@ class DefinitionsIT {
             window.act("definition.finish", new Entity.StoragePool("fast"));
             await("the members").atMost(TIMEOUT).until(() -> window.shows("#source-" + late));
             assertThat(window.shows("#source-m1")).isFalse();
+            assertThat(window.saidIn(".wizard"))
+                    .anyMatch(text -> text.contains("is not created on " + late));
+            window.photograph("pool-edit-again");
             assertThat(((TextField) window.node("#source-" + late)).getText())
                     .isEqualTo(disks.resolve(late).toString());
             window.type("#source-" + late, right);

@@ -9,6 +9,7 @@ import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionSurvey;
@@ -210,20 +211,33 @@ public final class DefinitionActions {
         context.start(
                 "look what is defined",
                 () -> DefinitionSurvey.read(kind, begun, context.server(), image),
-                known ->
-                        context.<DefinitionRequest>ask(
-                                done ->
-                                        new DefinitionWorkflow(
-                                                kind,
-                                                begun,
-                                                known,
-                                                context.home("features.networks"),
-                                                context.image(),
-                                                context.server(),
-                                                context.tasks(),
-                                                done),
-                                this::propose),
+                known -> {
+                    context.<DefinitionRequest>ask(
+                            done ->
+                                    new DefinitionWorkflow(
+                                            kind,
+                                            begun,
+                                            known,
+                                            context.home("features.networks"),
+                                            context.image(),
+                                            context.server(),
+                                            context.tasks(),
+                                            done),
+                            this::propose);
+                    begun.ifPresent(this::showLastFailure);
+                },
                 context::report);
+    }
+
+    private void showLastFailure(DefinitionRequest begun) {
+        context.plans()
+                .lastOutcome(begun.entity())
+                .filter(outcome -> DefinitionPlan.failureIn(outcome).isPresent())
+                .ifPresent(outcome ->
+                        context.shell()
+                                .dialog()
+                                .get()
+                                .ifPresent(form -> form.showFailure(outcome.remarks().getFirst())));
     }
 
     /// Proposes the plan that creates a pool or network. It is recomputed for each attempt, so a

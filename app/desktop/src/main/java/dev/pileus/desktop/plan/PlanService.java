@@ -88,7 +88,14 @@ public final class PlanService {
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
     /// the cluster changes. If a change to the same entity is running, shows that change instead.
     public void propose(Proposal proposal) {
-        propose(proposal.request(), proposal.options(planning, this::imageFor));
+        propose(proposal.request(), options(proposal));
+    }
+
+    private List<PlanOption> options(Proposal proposal) {
+        return proposal.options(
+                planning,
+                this::imageFor,
+                failure -> shell.dialog().get().ifPresent(form -> form.showFailure(failure)));
     }
 
     /// Opens the plan dialog for a plan file.
@@ -155,7 +162,7 @@ public final class PlanService {
     /// Runs a request without confirmation; does nothing if nothing would change. Shows the plan
     /// dialog instead if the runner needs the consent of the user, as on a production cluster.
     public void run(Proposal proposal) {
-        var options = proposal.options(planning, this::imageFor);
+        var options = options(proposal);
         var plan = options.getFirst().plan();
         if (plan.isEmpty() && plan.obstacles().isEmpty()) {
             return;

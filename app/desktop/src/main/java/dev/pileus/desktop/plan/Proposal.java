@@ -8,10 +8,12 @@ import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -79,6 +81,18 @@ public final class Proposal {
                 retry);
     }
 
+    private static WindowNotice.Choice explained(
+            WindowNotice.Choice choice, Outcome outcome, Consumer<Remark> reopened) {
+        return outcome.isDone()
+                ? choice
+                : new WindowNotice.Choice(
+                        choice.title(),
+                        () -> {
+                            choice.run().run();
+                            reopened.accept(outcome.remarks().getFirst());
+                        });
+    }
+
     /// Returns the default change request: the first of the alternatives, such as evacuation modes,
     /// that the user can choose from.
     Plannable request() {
@@ -89,7 +103,11 @@ public final class Proposal {
     /// evacuation mode. An option plans its request anew on every call.
     ///
     /// @param image returns the latest cluster state for a request
-    List<PlanOption> options(PlanningContext base, Function<Plannable, ClusterImage> image) {
+    /// @param reopened receives the failure once the form is open again
+    List<PlanOption> options(
+            PlanningContext base,
+            Function<Plannable, ClusterImage> image,
+            Consumer<Remark> reopened) {
         var planning = context.apply(base);
         Optional<BiConsumer<PlannedChange, Set<Object>>> again =
                 retry.map(work -> (_, _) -> work.run());
@@ -102,7 +120,10 @@ public final class Proposal {
                                     return () -> ReviewedPlans.of(variant.request(), now, planning);
                                 },
                                 again,
-                                next,
+                                outcome ->
+                                        next.apply(outcome)
+                                                .map(choice ->
+                                                        explained(choice, outcome, reopened)),
                                 Optional.of(new PlanOption.Source(variant.request(), planning))))
                 .toList();
     }

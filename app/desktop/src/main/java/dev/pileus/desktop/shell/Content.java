@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Remark;
 import java.util.Optional;
 import javafx.scene.Node;
 
@@ -25,6 +26,9 @@ public interface Content {
     default Optional<Node> stepsAtReview(Messages messages) {
         return Optional.empty();
     }
+
+    /// Shows why the change that this form asked for has failed; other content ignores it.
+    default void showFailure(Remark failure) {}
 
     /// Returns whether this dialog ended while another one covered it, so that it must not be shown
     /// again.

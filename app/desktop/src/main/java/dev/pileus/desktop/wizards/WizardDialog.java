@@ -6,6 +6,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -93,6 +94,11 @@ public final class WizardDialog {
             var bar = new StepsBar(workflow.steps(), messages);
             bar.show(REVIEW);
             return Optional.of(bar);
+        }
+
+        @Override
+        public void showFailure(Remark failure) {
+            workflow.showFailure(failure);
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -54,6 +55,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     public final void beginAgain() {
         lifetime = new Lifetime();
         stop();
+    }
+
+    /// Shows why an earlier attempt has failed, until the user changes the input.
+    public final void showFailure(Remark failure) {
+        fail(new WizardError(failure.headline(), failure.detail(), Phrase.of("wizard.correct")));
     }
 
     /// Requires the user to tick a confirmation box with this text before the cluster is changed.
