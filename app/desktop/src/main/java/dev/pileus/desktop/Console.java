@@ -28,6 +28,7 @@ import dev.pileus.desktop.wizards.connect.LastCluster;
 import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.sandbox.SandboxProgram;
+import dev.pileus.model.scriptlet.internal.ScriptletGuard;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -74,6 +75,7 @@ final class Console {
             LookupSource lookups,
             Clock clock,
             Workstation workstation) {
+        ScriptletGuard.excludeCurrent();
         this.options = options;
         this.settings = settings;
         var remembered = RememberedLook.in(settings);

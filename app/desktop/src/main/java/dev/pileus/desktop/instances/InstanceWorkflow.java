@@ -11,6 +11,7 @@ import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.images.internal.ImageInputs;
 import dev.pileus.desktop.iso.internal.IsoInputs;
+import dev.pileus.desktop.wizards.BackgroundNote;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -50,6 +52,7 @@ final class InstanceWorkflow extends FormWorkflow {
     private final ClusterImage cluster;
     private final Optional<InstanceKey> original;
     private final StockCommands commands;
+    private final Tasks tasks;
     private final Consumer<InstanceRequest.Create> finished;
     private final StringProperty name = new SimpleStringProperty("");
     private final ImageInputs source;
@@ -86,6 +89,7 @@ final class InstanceWorkflow extends FormWorkflow {
         this.cluster = cluster;
         this.original = original;
         this.commands = commands;
+        this.tasks = tasks;
         this.finished = finished;
         var architectures = target.map(chosen -> RemoteCatalog.architectures(cluster, chosen));
         source =
@@ -141,8 +145,12 @@ final class InstanceWorkflow extends FormWorkflow {
         }
         if (!cluster.members().isEmpty()) {
             form.section(Phrase.of("instances.target"))
-                    .select("instance-target", target, targets(), Phrase.of("instances.anywhere"))
-                    .note(this::place, causes());
+                    .select("instance-target", target, targets(), Phrase.of("instances.anywhere"));
+            if (ScriptletSetup.saved(cluster).isSet()) {
+                BackgroundNote.addTo(form, tasks, this::place, causes());
+            } else {
+                form.note(() -> place().get(), causes());
+            }
         }
         if (original.isEmpty()) {
             form.section(Phrase.of("instances.settings"))
@@ -184,22 +192,27 @@ final class InstanceWorkflow extends FormWorkflow {
                 .orElse(Note.NONE);
     }
 
-    /// Returns the note on placement: the predicted member if the server chooses, or a warning if
-    /// the chosen member is not online.
-    private Note place() {
-        var named = cluster.member(target.get());
+    /// Returns the task that computes the note on placement: the predicted member if the server
+    /// chooses, or a warning if the chosen member is not online.
+    private Supplier<Note> place() {
+        var wanted = target.get();
+        var named = cluster.member(wanted);
         if (named.filter(member -> member.condition() != MemberStatus.ONLINE).isPresent()) {
-            return Note.caution("instances.place.away", target.get());
+            return () -> Note.caution("instances.place.away", wanted);
         }
         var needed =
                 source.architecture().filter(_ -> iso.chosen().isEmpty()).orElse(architecture());
-        var prediction =
-                new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
-                        .ofNew(project.get(), instance(), target.get(), needed);
-        var remark = CreationTexts.of(prediction);
-        return named.isPresent() && remark.tone() == Tone.NEUTRAL
-                ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
-                : new Note(remark.tone(), remark.sentences());
+        var home = project.get();
+        var instance = instance();
+        return () -> {
+            var prediction =
+                    new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
+                            .ofNew(home, instance, wanted, needed);
+            var remark = CreationTexts.of(prediction);
+            return named.isPresent() && remark.tone() == Tone.NEUTRAL
+                    ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                    : new Note(remark.tone(), remark.sentences());
+        };
     }
 
     private Note settingsNote() {

@@ -83,6 +83,7 @@ final class DragFeedback {
 
     /// Removes the drag image and all drop previews and highlights.
     void end() {
+        target = Optional.empty();
         item.end();
         lift(false);
         places.tray().announce(null, false);
@@ -119,22 +120,30 @@ final class DragFeedback {
     }
 
     private void showTarget() {
-        var forecast = target.flatMap(this::forecast);
+        var aimed = target;
+        switch (aimed.orElse(null)) {
+            case null -> show(Optional.empty());
+            case DropTarget.NewDomain _ -> show(Optional.empty());
+            case DropTarget.Maintenance _ -> show(usual);
+            case DropTarget.Bin _ -> show(removal);
+            case DropTarget.Lane _, DropTarget.OtherMember _ ->
+                    actions.forecast(
+                            item.subject(),
+                            aimed.orElseThrow(),
+                            found -> {
+                                if (aimed.equals(target)) {
+                                    show(Optional.of(found));
+                                }
+                            });
+        }
+    }
+
+    private void show(Optional<DragForecast> forecast) {
         var sentence = forecast.map(DragForecast::sentence).orElse("");
         stage.showArrivals(forecast.map(DragForecast::arrivals).orElse(Map.of()));
         stage.markLane(
                 target.orElse(null) instanceof DropTarget.Lane lane ? lane.name() : null, sentence);
         item.say(sentence);
-    }
-
-    private Optional<DragForecast> forecast(DropTarget aimed) {
-        return switch (aimed) {
-            case DropTarget.Maintenance _ -> usual;
-            case DropTarget.Bin _ -> removal;
-            case DropTarget.NewDomain _ -> Optional.empty();
-            case DropTarget.Lane _, DropTarget.OtherMember _ ->
-                    Optional.of(actions.forecast(item.subject(), aimed));
-        };
     }
 
     /// Styles a card as selected for its drag image. The next redraw restores the real selection.

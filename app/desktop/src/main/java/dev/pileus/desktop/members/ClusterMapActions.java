@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Turns selection and drag and drop on the cluster map into actions on members and instances.
 public final class ClusterMapActions implements MapActions {
@@ -89,40 +90,52 @@ public final class ClusterMapActions implements MapActions {
         return switch (dragged) {
             case Entity.Member(var member) -> forecast(member, target);
             case Entity.Instance instance when target instanceof DropTarget.OtherMember other ->
-                    move(instance, other.name());
+                    move(instance, other.name()).get();
             case Entity.Several(var members) -> forecast(members, target);
             default -> said(Phrase.verbatim(""));
         };
     }
 
-    /// Predicts the effect of a drop on the map. If a placement scriptlet is set, an evacuation or
-    /// a removal is computed in the background.
+    /// Predicts the effect of a drop on the map. If a placement scriptlet is set, an evacuation, a
+    /// removal or a move is computed in the background.
     @Override
     public void forecast(Entity dragged, DropTarget target, Consumer<DragForecast> receiver) {
-        boolean evacuates =
-                target instanceof DropTarget.Maintenance || target instanceof DropTarget.Bin;
-        if (evacuates
-                && refusal(dragged).isEmpty()
-                && dragged instanceof Entity.Member(var member)
-                && ScriptletSetup.saved(cluster.image().get()).isSet()) {
-            receiver.accept(said(Phrase.of("plan.computing")));
-            maintenance.forecastInBackground(
-                    target instanceof DropTarget.Bin
-                            ? maintenance.removalForecast(member)
-                            : maintenance.evacuationForecast(member),
-                    receiver);
-        } else {
-            receiver.accept(forecast(dragged, target));
-        }
+        placing(dragged, target)
+                .filter(_ ->
+                        refusal(dragged).isEmpty()
+                                && ScriptletSetup.saved(cluster.image().get()).isSet())
+                .ifPresentOrElse(
+                        task -> {
+                            receiver.accept(said(Phrase.of("plan.computing")));
+                            maintenance.forecastInBackground(task, receiver);
+                        },
+                        () -> receiver.accept(forecast(dragged, target)));
     }
 
-    private DragForecast move(Entity.Instance instance, String target) {
-        var move = changes.move(key(instance), target);
-        return new DragForecast(
-                messages().text(move.summary()),
-                "",
-                Tone.NEUTRAL,
-                move.obstacles().isEmpty() ? Map.of(target, 1) : Map.of());
+    /// Returns the task that forecasts a drop which places instances; empty for other drops.
+    private Optional<Supplier<DragForecast>> placing(Entity dragged, DropTarget target) {
+        return switch (target) {
+            case DropTarget.Maintenance _ when dragged instanceof Entity.Member(var member) ->
+                    Optional.of(maintenance.evacuationForecast(member));
+            case DropTarget.Bin _ when dragged instanceof Entity.Member(var member) ->
+                    Optional.of(maintenance.removalForecast(member));
+            case DropTarget.OtherMember other when dragged instanceof Entity.Instance instance ->
+                    Optional.of(move(instance, other.name()));
+            default -> Optional.empty();
+        };
+    }
+
+    private Supplier<DragForecast> move(Entity.Instance instance, String target) {
+        var planner = changes.move(key(instance), target);
+        var messages = messages();
+        return () -> {
+            var move = planner.get();
+            return new DragForecast(
+                    messages.text(move.summary()),
+                    "",
+                    Tone.NEUTRAL,
+                    move.obstacles().isEmpty() ? Map.of(target, 1) : Map.of());
+        };
     }
 
     /// Describes dropping several members. Only their failure domain or groups can be changed

@@ -14,6 +14,7 @@ import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,10 +114,11 @@ public final class MemberChanges {
         context.plans().run(new MemberRequest.AddToGroup(members, group, left));
     }
 
-    /// Returns the plan for moving instances to a member, without running it.
-    InstanceMove move(List<InstanceKey> instances, String target) {
+    /// Returns a task that plans a move of instances to a member; it may run on any thread.
+    Supplier<InstanceMove> move(List<InstanceKey> instances, String target) {
         var image = context.cluster().states().image().getValue();
-        return new InstanceRequest.Move(instances, target).draft(image, context.planning());
+        var planning = context.planning();
+        return () -> new InstanceRequest.Move(instances, target).draft(image, planning);
     }
 
     /// Asks for the target member, then moves the instances.

@@ -55,7 +55,7 @@ final class OptionPlanner {
             generation++;
             pending.set(true);
         }
-        if (!option.mayRunScriptlet(image)) {
+        if (!option.scripted().test(image)) {
             generation++;
             deliver(option.plan());
             return;

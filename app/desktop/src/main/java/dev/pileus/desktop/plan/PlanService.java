@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
@@ -163,7 +164,20 @@ public final class PlanService {
     /// dialog instead if the runner needs the consent of the user, as on a production cluster.
     public void run(Proposal proposal) {
         var options = options(proposal);
-        var plan = options.getFirst().plan();
+        plan(options.getFirst(), plan -> run(proposal, options, plan));
+    }
+
+    /// Computes a plan once; in the background if a placement scriptlet may have to run.
+    private void plan(PlanOption option, Consumer<PlannedChange> planned) {
+        new OptionPlanner(
+                        tasks,
+                        lifetime,
+                        planned,
+                        failure -> shell.tell(Tone.DANGER, ErrorTexts.of(failure)))
+                .plan(option, cluster.image().get());
+    }
+
+    private void run(Proposal proposal, List<PlanOption> options, PlannedChange plan) {
         if (plan.isEmpty() && plan.obstacles().isEmpty()) {
             return;
         }
@@ -192,12 +206,14 @@ public final class PlanService {
         var retried =
                 options.stream()
                         .map(option ->
-                                option.retriedBy((shown, done) ->
-                                        start(
-                                                resumable(subject, options, undoes),
-                                                undoes ? option.plan() : shown,
-                                                confirmed(shown),
-                                                done)));
+                                option.retriedBy((shown, done) -> {
+                                    var job = resumable(subject, options, undoes);
+                                    plan(
+                                            undoes
+                                                    ? option
+                                                    : new PlanOption(option.title(), () -> shown),
+                                            plan -> start(job, plan, confirmed(shown), done));
+                                }));
         return new PlanJob(subject, retried.toList(), undoes);
     }
 
@@ -315,7 +331,7 @@ public final class PlanService {
         return new PlanNotices.Report(
                 job,
                 ended.status().get().outcome().orElseThrow(),
-                next -> follow(job.subject(), next),
+                next -> follow(job, next),
                 () -> show(job, Optional.of(ended)));
     }
 
@@ -331,15 +347,16 @@ public final class PlanService {
     /// Runs or proposes the follow-up to a finished change, such as its undo, that the user chose
     /// in the plan dialog.
     void follow(PlanJob job, PlanRun ended, FollowUp next) {
-        notices.follow(report(job, ended), () -> follow(job.subject(), next));
+        notices.follow(report(job, ended), () -> follow(job, next));
     }
 
-    private void follow(Subject subject, FollowUp next) {
-        var option =
-                new PlanOption(
-                        Phrase.verbatim(""), () -> next.change().apply(cluster.image().get()));
-        var job = resumable(subject, List.of(option), next.isUndo());
-        var plan = option.plan();
+    private void follow(PlanJob ended, FollowUp next) {
+        var option = ended.options().getFirst().followedBy(next, cluster.image()::get);
+        var job = resumable(ended.subject(), List.of(option), next.isUndo());
+        plan(option, plan -> startOrPropose(job, plan));
+    }
+
+    private void startOrPropose(PlanJob job, PlannedChange plan) {
         if (!runner.refusals(plan, Consent.NONE).isEmpty()) {
             propose(job);
         } else if (!refuseIfReadOnly()) {

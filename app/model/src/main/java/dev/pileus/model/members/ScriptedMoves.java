@@ -21,7 +21,7 @@ final class ScriptedMoves {
     /// first refusal.
     static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
         var scriptlet = ScriptletSetup.saved(image);
-        if (!scriptlet.isSet() || moves.isEmpty()) {
+        if (!scriptlet.isSet() || moves.stream().allMatch(move -> move.target().isEmpty())) {
             return List.of();
         }
         var placement = new SinglePlacement(image, scriptlet);

@@ -2,6 +2,7 @@ package dev.pileus.model.placement;
 
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.scriptlet.ScriptletTexts;
+import dev.pileus.model.scriptlet.internal.ScriptletGuard;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.scriptlet.PlacementScriptlet;
@@ -20,6 +21,7 @@ public record ScriptletProblem(int line, Phrase message) {
         if (source.isEmpty()) {
             return Optional.empty();
         }
+        ScriptletGuard.assertAllowed();
         try {
             PlacementScriptlet.compile(source, Set.copyOf(server.missingScriptletFunctions()))
                     .validate(ScriptletSetup.forPlan(source).steps());

@@ -1,6 +1,7 @@
 package dev.pileus.model.scriptlet;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.model.scriptlet.internal.ScriptletGuard;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.scriptlet.DryRuns;
 import dev.pileus.scriptlet.PlacementRequest;
@@ -95,6 +96,7 @@ public final class ScriptletSession {
     ///
     /// @param eligible in the order of the member list
     public Run run(PlacementRequest request, List<ClusterMember> eligible, Circumstances now) {
+        ScriptletGuard.assertAllowed();
         long before = stepsLeft();
         if (runs.isEmpty() || before <= 0) {
             var why = runs.isEmpty() ? Uncertainty.UNREADABLE : Uncertainty.TOO_LONG;

@@ -1,0 +1,5 @@
+/// The threads on which scriptlets may run.
+@NullMarked
+package dev.pileus.model.scriptlet.internal;
+
+import org.jspecify.annotations.NullMarked;
