@@ -92,6 +92,7 @@ class FiguresIT {
                             .selection()
                             .select(new Entity.Instance("default", "web")));
             window.openTab("usage");
+            window.showColumns("#table-instances", "cpu", "memory", "network");
             if (measures) {
                 awaitText(window, "#table-instances", ".table-cell.column-cpu", "\\d+%");
                 awaitText(
@@ -109,6 +110,7 @@ class FiguresIT {
             window.click("#nav-members");
             Desktop.act(() -> window.console().shell().selection().select(new Entity.Member("m2")));
             window.openTab("state");
+            window.showColumns("#table-members", "version", "hardware");
             var version = window.image().server().environment().serverVersion();
             awaitText(
                     window, "#table-members", ".table-cell.column-version", Pattern.quote(version));

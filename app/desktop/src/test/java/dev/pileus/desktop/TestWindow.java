@@ -22,6 +22,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -105,6 +106,18 @@ public abstract class TestWindow implements AutoCloseable {
         awaitShown(selector, () -> shows(selector));
         Desktop.act(() -> ((ComboBox<String>) node(selector)).setValue(value));
         Desktop.settle();
+    }
+
+    /// Ticks columns in the menu of a table, so that they are shown at any width.
+    public final void showColumns(String table, String... ids) {
+        Desktop.act(() ->
+                ((TableView<?>) node(table))
+                        .getColumns().stream()
+                                .filter(column -> List.of(ids).contains(column.getId()))
+                                .forEach(column -> {
+                                    column.setVisible(false);
+                                    column.setVisible(true);
+                                }));
     }
 
     /// Whether a selector finds something that can be seen.

@@ -97,6 +97,11 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
     }
 
     @Override
+    public List<String> dispensable() {
+        return List.of("description", "projects", "fingerprint", "restricted", "type");
+    }
+
+    @Override
     public String filter() {
         return "type:client";
     }

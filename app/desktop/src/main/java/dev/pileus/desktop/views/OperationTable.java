@@ -49,6 +49,11 @@ final class OperationTable implements TableDefinition<Operation> {
     }
 
     @Override
+    public List<String> dispensable() {
+        return List.of("id", "class", "created", "location", "progress");
+    }
+
+    @Override
     public String filter() {
         return "status:running location:node1";
     }

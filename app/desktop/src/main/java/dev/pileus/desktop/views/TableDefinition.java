@@ -11,6 +11,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
@@ -37,14 +38,15 @@ interface TableDefinition<T> {
     List<Column<T>> columns();
 
     /// Returns the IDs of the columns that a narrow table hides, the least important first. By
-    /// default these are all but the first two and the message, from the right.
+    /// default these are all but the first two and the message, from the right, with the project
+    /// last, since it tells rows of one name apart.
     default List<String> dispensable() {
-        return columns().stream()
-                .skip(2)
+        var all = columns();
+        return all.subList(Math.min(2, all.size()), all.size()).reversed().stream()
                 .map(Column::id)
                 .filter(id -> !id.equals("message"))
-                .toList()
-                .reversed();
+                .sorted(Comparator.comparing("project"::equals))
+                .toList();
     }
 
     /// Returns an example filter for the prompt of the filter field.
