@@ -124,6 +124,20 @@ class HealthViewIT {
     }
 
     @Test
+    void theTopBarNamesAnOutageOnce() {
+        try (var console = open("light", "en", "1440x900")) {
+            show(console, SampleCluster.image());
+            assertThat(console.shows("#silent-members")).isTrue();
+            assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
+                    .doesNotContain("node6");
+
+            Desktop.act(() -> console.shell().silentMembers().set(List.of()));
+            assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
+                    .contains("node6");
+        }
+    }
+
+    @Test
     void showsTheWordsOfCeph() {
         var status =
                 new CephStatus(
