@@ -65,6 +65,16 @@ class OptionPlannerTest {
         assertThat(failures).isEmpty();
     }
 
+    @Test
+    void plansTheUndoOfAScriptletOnAnotherThread() throws InterruptedException {
+        var undo =
+                new PlannedChange.FollowUp(
+                        PlannedChange.FollowUp.UNDO, _ -> scriptlet("node2").plan());
+        planner.plan(scriptlet("node1").followedBy(undo, () -> IMAGE), IMAGE);
+        takeResult();
+        assertThat(threads).hasSize(1).doesNotContain(Thread.currentThread());
+    }
+
     private void takeResult() throws InterruptedException {
         Objects.requireNonNull(screen.poll(2, TimeUnit.MINUTES)).run();
     }
