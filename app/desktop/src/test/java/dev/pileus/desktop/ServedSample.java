@@ -1,5 +1,6 @@
 package dev.pileus.desktop;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.store.MemberImage;
@@ -18,11 +19,12 @@ final class ServedSample {
 
     static OddServer start(Map<String, String> config) throws Exception {
         var image = SampleCluster.image();
+        var instances = Stream.concat(Stream.of(tied()), image.instances().stream()).toList();
         var odd = OddServer.start();
         var url = odd.connection().endpoints().getFirst().toString();
         var settings = new HashMap<>(config);
         settings.put("cluster.https_address", URI.create(url).getAuthority());
-        var definitions = image.definitions();
+
         var answers = new HashMap<String, Object>();
         answers.put(
                 "",
@@ -56,21 +58,87 @@ final class ServedSample {
         image.members()
                 .forEach(one -> answers.put("/cluster/members/" + one.name() + "/state", Map.of()));
         answers.put("/cluster/groups", image.groups());
-        answers.put("/instances", image.instances());
-        image.instances().forEach(one -> answers.put("/instances/" + one.name(), one));
+        answers.put("/instances", instances);
+        instances.forEach(one -> answers.put("/instances/" + one.name(), one));
         answers.put("/warnings", image.warnings());
         answers.put("/certificates", image.certificates());
-        answers.put("/storage-pools", definitions.pools());
-        answers.put("/networks", definitions.networks());
-        answers.put("/images", definitions.images());
-        answers.put("/profiles", definitions.profiles());
-        answers.put("/projects", definitions.projects());
-        answers.put("/network-acls", List.of(Map.of("name", "web-from-office")));
+        addDefinitions(answers);
         answers.put("/operations", Map.of());
         answers.put("/resources", Map.of());
         answers.forEach((path, answer) ->
                 odd.tells("/1.0" + path, Json.mapper().writeValueAsString(answer)));
         return odd;
+    }
+
+    /// Returns an instance with a long name and a reason not to move.
+    private static Instance tied() {
+        ObjectNode instance =
+                Json.mapper()
+                        .valueToTree(
+                                SampleCluster.instance("accounting-warehouse-01", "node3", true));
+        for (var devices : List.of("devices", "expanded_devices")) {
+            instance.withObjectProperty(devices)
+                    .putObject("licence-dongle")
+                    .put("type", "unix-char")
+                    .put("source", "/dev/ttyUSB0");
+        }
+        return Json.mapper().treeToValue(instance, Instance.class);
+    }
+
+    private static void addDefinitions(Map<String, Object> answers) {
+        var root = Map.of("type", "disk", "path", "/", "pool", "local");
+        add(answers, "storage-pools", "local", Map.of("driver", "zfs", "status", "Created"));
+        add(
+                answers,
+                "networks",
+                "incusbr0",
+                Map.of(
+                        "type",
+                        "bridge",
+                        "managed",
+                        true,
+                        "status",
+                        "Created",
+                        "config",
+                        Map.of(
+                                "ipv4.address",
+                                "192.0.2.1/24",
+                                "ipv6.address",
+                                "2001:db8:4a7e:91c3::1/64")));
+        add(
+                answers,
+                "images",
+                "debian",
+                Map.of(
+                        "fingerprint",
+                        "ab".repeat(32),
+                        "type",
+                        "virtual-machine",
+                        "architecture",
+                        "x86_64",
+                        "aliases",
+                        List.of(Map.of("name", "debian/13/cloud"))));
+        add(answers, "profiles", "default", Map.of("devices", Map.of("root", root)));
+        add(answers, "projects", "default", Map.of("config", Map.of("limits.instances", "50")));
+        add(answers, "network-acls", "web-from-office", Map.of());
+    }
+
+    private static void add(
+            Map<String, Object> answers,
+            String collection,
+            String name,
+            Map<String, Object> fields) {
+        var item = new HashMap<>(fields);
+        item.putAll(
+                Map.of(
+                        "name",
+                        name,
+                        "project",
+                        "default",
+                        "description",
+                        "For the services of the shop"));
+        answers.put("/" + collection, List.of(item));
+        answers.put("/" + collection + "/" + name, item);
     }
 
     /// Shows the server in a window, and waits until it is read.

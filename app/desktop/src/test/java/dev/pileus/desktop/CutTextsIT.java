@@ -1,0 +1,92 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.cluster.EntitySource;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Language;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javafx.scene.control.TabPane;
+import javafx.scene.control.TableView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// No name or heading is cut, in either language, in a small and in a usual window.
+@ExtendWith(Desktop.class)
+class CutTextsIT {
+    @TempDir private Path settings;
+    private final Map<String, List<String>> cut = new LinkedHashMap<>();
+
+    @ParameterizedTest
+    @EnumSource
+    void viewsAndDialogsShowWholeTexts(Language language) throws Exception {
+        try (var server = ServedSample.start(Map.of());
+                var window = new LiveConsole(settings)) {
+            ServedSample.connect(window, server);
+            var shell = window.console().shell();
+            Desktop.act(() -> shell.speak(language));
+            for (var view : FxThread.ask(() -> List.copyOf(shell.views().all()))) {
+                Desktop.act(() -> shell.views().show(view.place()));
+                check(window, view.place().name(), ".root");
+            }
+            for (var entity :
+                    List.of(new Entity.Member("node6"), new Entity.Instance("default", "web-01"))) {
+                Desktop.act(() -> EntitySource.show(entity, shell));
+                check(window, entity.name(), ".root");
+            }
+            Desktop.act(() -> shell.views().show(View.Place.SETTINGS));
+            checkTabs(window, "settings");
+            window.act("member.evacuate", new Entity.Member("node3"));
+            check(window, "evacuation", ".dialog-card");
+            Desktop.act(shell::closeDialog);
+            window.run("cluster.repair");
+            window.awaitClickable(".facts-table");
+            check(window, "repair", ".dialog-card");
+        }
+        assertThat(cut).isEmpty();
+    }
+
+    @Test
+    void findsANameInTooNarrowAColumn() {
+        try (var window = SampleConsole.usual(settings)) {
+            window.click("#nav-members");
+            var table = (TableView<?>) window.node("#table-members");
+            Desktop.act(() -> table.getColumns().getFirst().setPrefWidth(60));
+            assertThat(window.cutTexts("#view"))
+                    .anyMatch(text -> text.contains("shortened: “node1”"));
+        }
+    }
+
+    @Test
+    void findsColumnsThatTheUserHasAddedBeyondTheEdge() {
+        try (var window = SampleConsole.usual(settings)) {
+            window.click("#nav-members");
+            window.showColumns("#table-members", "roles", "domain", "groups", "url", "message");
+            assertThat(window.cutTexts("#view")).anyMatch(text -> text.contains("beyond the edge"));
+        }
+    }
+
+    private void checkTabs(LiveConsole window, String name) {
+        window.awaitClickable("#view .tab-pane");
+        var pane = (TabPane) window.node("#view .tab-pane");
+        for (var tab : FxThread.ask(() -> List.copyOf(pane.getTabs()))) {
+            Desktop.act(() -> pane.getSelectionModel().select(tab));
+            check(window, name + "-" + tab.getId(), "#view");
+        }
+    }
+
+    private void check(LiveConsole window, String name, String selector) {
+        var texts = window.cutTexts(selector);
+        if (!texts.isEmpty()) {
+            cut.put(name, texts);
+        }
+    }
+}
