@@ -55,7 +55,29 @@ class AclPlanTest {
             List<Network> networks,
             List<Instance> instances,
             List<Profile> profiles,
-            List<Project> projects) {}
+            List<Project> projects) {
+        ClusterImage image(Scene scene) {
+            var base = scene.image();
+            var definitions =
+                    new ClusterDefinitions(
+                            List.of(), networks, List.of(), Map.of(), profiles, projects);
+            var image =
+                    new ClusterImage(
+                            base.takenAt(),
+                            base.link(),
+                            base.server(),
+                            base.cluster(),
+                            base.members(),
+                            List.of(),
+                            instances,
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            base.unread(),
+                            definitions);
+            return ResourceLists.add(image, NetworkAclKind.INSTANCE, acls);
+        }
+    }
 
     @BeforeEach
     void addAnEmptyAcl() {
@@ -366,30 +388,7 @@ class AclPlanTest {
     }
 
     private ClusterImage image() {
-        var base = scene.image();
-        var definitions =
-                new ClusterDefinitions(
-                        List.of(),
-                        recorded.networks(),
-                        List.of(),
-                        Map.of(),
-                        recorded.profiles(),
-                        recorded.projects());
-        var image =
-                new ClusterImage(
-                        base.takenAt(),
-                        base.link(),
-                        base.server(),
-                        base.cluster(),
-                        base.members(),
-                        List.of(),
-                        recorded.instances(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        base.unread(),
-                        definitions);
-        return ResourceLists.add(image, NetworkAclKind.INSTANCE, recorded.acls());
+        return recorded.image(scene);
     }
 
     private static String row(PlannedChange plan, String instance) {

@@ -142,19 +142,6 @@ class PublishedPortsIT {
         expect(BALANCER, 80, "2 of 2 healthy", "web|shop");
         cluster.client("exec", "shop", "--", "sh", "-c", "kill $(busybox cat /www/pid)");
         expect(BALANCER, 8080, "1 of 2 healthy shop fails its health check", "web");
-        System.out.println(
-                "REC "
-                        + client("query /1.0/networks/ovn0/load-balancers/192.0.2.131/state")
-                                .replaceAll("\\s+", " "));
-        for (var u :
-                List.of(
-                        "networks/ovn0/leases",
-                        "instances/web/state",
-                        "networks/ovn0/forwards?recursion=1",
-                        "networks/ovn0/load-balancers?recursion=1",
-                        "networks/ovn0/state"))
-            System.out.println(
-                    "REC " + u + " " + client("query /1.0/" + u).replaceAll("\\s+", " "));
         run(
                 new ResourceRequest.Edit(
                         BALANCER,
@@ -165,7 +152,7 @@ class PublishedPortsIT {
 
     private void checkPeers() {
         client(
-                "network create ovn1 --type=ovn network=uplink ipv4.address=10.97.0.1/24 ipv6.address=none");
+                "network create ovn1 --type=ovn network=uplink ipv4.address=10.97.0.1/24 ipv4.nat=true ipv6.address=none");
         var here = new NetworkPeerKind.Id("default", "ovn0", "there");
         var back = new NetworkPeerKind.Id("default", "ovn1", "back");
         var content = NetworkPeerKind.Update.to("default", "ovn1");
@@ -228,11 +215,6 @@ class PublishedPortsIT {
 
     /// Waits for a mark, and for a page that matches a pattern. Asks from outside the network.
     private void expect(NetworkItem.Id id, int port, String mark, String page) {
-        System.out.println(
-                "REC expect "
-                        + mark
-                        + " failed so far "
-                        + softly.assertionErrorsCollected().size());
         eventually(() -> {
             var image = console.image();
             var network = image.definitions().network("default", id.network()).orElseThrow();
