@@ -92,6 +92,7 @@ final class Console {
         shell.actions().checkRightsIn(cluster.image()::get);
         activity = new Activity(shell);
         inspector = new Inspector(shell, cluster, tasks);
+        shell.views().providePages(inspector::page);
         RememberedLook.keep(shell, settings, lifetime);
         this.services = services;
         connections = new Connections(shell, tasks, services, lifetime, this::show);

@@ -2,11 +2,18 @@ package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.Views;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
@@ -22,6 +29,7 @@ public final class Inspector implements Content {
     private final Tasks tasks;
     private final ObservableList<DetailTab> tabs = FXCollections.observableArrayList();
 
+    private final List<DetailTab> pageTabs = new ArrayList<>();
     private final StringProperty openTab = new SimpleStringProperty("");
 
     public Inspector(Shell shell, ShownCluster cluster, Tasks tasks) {
@@ -36,12 +44,52 @@ public final class Inspector implements Content {
         owner.atEnd(() -> tabs.remove(tab));
     }
 
+    /// Registers a tab that only pages have, until `owner` ends. There it replaces the inspector's
+    /// tab with the same ID, or the overview.
+    public void addToPage(DetailTab tab, Lifetime owner) {
+        pageTabs.add(tab);
+        owner.atEnd(() -> pageTabs.remove(tab));
+    }
+
+    /// Returns the page of an instance, profile, project, network or pool; empty for other kinds.
+    public Optional<Views.EntityPage> page(Subject subject) {
+        return switch (subject) {
+            case Entity.Instance _,
+                    Entity.Profile _,
+                    Entity.Project _,
+                    Entity.Network _,
+                    Entity.StoragePool _ -> {
+                var tab = new SimpleStringProperty("");
+                yield Optional.of(
+                        new Views.EntityPage(
+                                subject,
+                                EntitySource.Kind.of(subject).home(),
+                                tab,
+                                (messages, shown) ->
+                                        new EntityPageView(shell, subject, messages, shown)
+                                                .open(
+                                                        cluster.states().image(),
+                                                        pageTabs,
+                                                        tabs,
+                                                        tab)));
+            }
+            default -> Optional.empty();
+        };
+    }
+
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
         var place = new StackPane();
         var book =
                 new PageBook(shell, messages, tasks, tabs, openTab, lifetime, place.getChildren());
-        lifetime.follow(shell.selection().entity(), book::turnTo);
+        var inspected =
+                shell.views()
+                        .page()
+                        .flatMap(page ->
+                                shell.selection()
+                                        .entity()
+                                        .map(selected -> selected.filter(_ -> page.isEmpty())));
+        lifetime.follow(inspected, book::turnTo);
         var states = cluster.states();
         states.watch(
                 () -> shell.selection().entity().get().stream().flatMap(one -> one.all().stream()),

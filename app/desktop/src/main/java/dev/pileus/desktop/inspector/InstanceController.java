@@ -5,6 +5,7 @@ import dev.pileus.api.InstanceState;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.content.Fact;
+import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.MobilityTexts;
@@ -55,27 +56,37 @@ final class InstanceController {
     void show(Instance instance, ClusterImage image) {
         var sentence = image.member(instance.location()).flatMap(States::silence);
         boolean silent = sentence.isPresent();
-        ToneStyle.paint(dot, States.tone(instance, silent));
+        var summary = summary(instance, image);
+        ToneStyle.paint(dot, summary.tone());
         name.setText(instance.name());
-        status.setText(
-                messages.text(
-                        "inspector.instance.status",
-                        messages.text(States.name(instance, silent)),
-                        messages.text(States.type(instance)),
-                        instance.location()));
+        status.setText(messages.text(summary.status()));
         Widgets.show(silence, silent);
         silenceTitle.setText(sentence.map(messages::text).orElse(""));
-        lines.show(facts(instance, image));
+        lines.show(summary.facts());
         offers.offer(new Entity.Instance(instance.project(), instance.name()));
     }
 
-    private List<Fact> facts(Instance instance, ClusterImage image) {
+    /// Returns the heading and facts that the inspector and the instance's page share.
+    static PlainPage summary(Instance instance, ClusterImage image) {
+        boolean silent = image.member(instance.location()).flatMap(States::silence).isPresent();
+        return new PlainPage(
+                Phrase.verbatim(instance.name()),
+                States.tone(instance, silent),
+                Phrase.of(
+                        "inspector.instance.status",
+                        States.name(instance, silent),
+                        States.type(instance),
+                        instance.location()),
+                facts(instance, image));
+    }
+
+    private static List<Fact> facts(Instance instance, ClusterImage image) {
         return List.of(
                 Fact.of("inspector.project", instance.project()),
                 Fact.of("inspector.member", instance.location()),
                 Fact.of("inspector.ipv4", String.join(", ", InstanceAddresses.ipv4(instance))),
                 Fact.of("inspector.ipv6", String.join(", ", InstanceAddresses.ipv6(instance))),
-                Fact.of("inspector.memory", memory(instance)),
+                new Fact("inspector.memory", memory(instance)),
                 Fact.of("inspector.architecture", instance.architecture()),
                 Fact.of("inspector.profiles", String.join(", ", instance.profiles())),
                 new Fact(
@@ -89,12 +100,12 @@ final class InstanceController {
                 Fact.of("inspector.description", instance.description()));
     }
 
-    private String memory(Instance instance) {
+    private static Phrase memory(Instance instance) {
         return Optional.ofNullable(instance.state())
                 .map(InstanceState::memory)
                 .filter(memory -> memory.usage() > 0)
-                .map(memory -> messages.quantities().bytes(memory.usage()))
-                .orElse("");
+                .<Phrase>map(memory -> new Phrase.Bytes(memory.usage()))
+                .orElse(Phrase.verbatim(""));
     }
 
     /// Formats a timestamp, or returns an empty text for the epoch or the year 1, which servers

@@ -3,6 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ShellWindow.PaneSizes;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -62,6 +64,7 @@ final class FrameController {
         dock = new InspectorDock(right, view, lifetime);
         tabbed.getChildren().addFirst(new ViewTabs(shell.views(), messages, lifetime));
         lifetime.follow(shell.views().shown(), this::show);
+        followPage();
         fill(inspector, shell.inspector());
         fill(activity, shell.activity());
         lifetime.follow(shell.inspectorOpen(), _ -> showInspector());
@@ -74,6 +77,24 @@ final class FrameController {
                 new NoticeStack(shell.noticeBoard(), activity.heightProperty(), messages, lifetime);
         centre.getChildren().add(notices);
         shell.noticeBoard().holdWhile(() -> notices.isHover() || shell.dialog().get().isPresent());
+    }
+
+    /// Shows an open page instead of the view.
+    private void followPage() {
+        var cover = new StackPane();
+        cover.setMinSize(0, 0);
+        VBox.setVgrow(cover, Priority.ALWAYS);
+        tabbed.getChildren().addFirst(cover);
+        var slot = new ContentSlot(messages, lifetime, cover.getChildren());
+        lifetime.follow(
+                shell.views().page(),
+                page -> {
+                    slot.change(page.map(Views.EntityPage::content));
+                    Widgets.show(cover, page.isPresent());
+                    Widgets.show(view, page.isEmpty());
+                    showInspector();
+                    FxThread.later(this::goHome);
+                });
     }
 
     /// Attaches the top bar and the navigation list, and shows the welcome page while no cluster is
@@ -112,10 +133,12 @@ final class FrameController {
                 shell.activityOpen().get());
     }
 
-    /// Shows the inspector while something is selected, unless the user has closed it.
+    /// Shows the inspector while something is selected, unless it is closed or a page is open.
     private void showInspector() {
 
-        boolean empty = shell.selection().entity().get().isEmpty();
+        boolean empty =
+                shell.selection().entity().get().isEmpty()
+                        || shell.views().page().get().isPresent();
         dock.show(shell.inspectorNeeded().get() || (shell.inspectorOpen().get() && !empty));
     }
 

@@ -29,6 +29,7 @@ final class ViewTabs extends HBox {
         getStyleClass().add("view-tabs");
         lifetime.follow(views.all(), this::draw);
         lifetime.follow(views.shown(), _ -> draw());
+        lifetime.follow(views.page(), _ -> draw());
     }
 
     private void draw() {
@@ -37,7 +38,7 @@ final class ViewTabs extends HBox {
         getChildren().clear();
         var shown = views.shown().get();
         var tabs = shown.map(views::tabsOf).orElse(List.of());
-        Widgets.show(this, tabs.size() > 1);
+        Widgets.show(this, tabs.size() > 1 && views.page().get().isEmpty());
         if (isVisible()) {
             tabs.forEach(view -> getChildren().add(tab(view, shown.equals(Optional.of(view)))));
         }

@@ -1,12 +1,15 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
@@ -20,6 +23,16 @@ public final class Views {
     private final ReadOnlyObjectWrapper<Optional<View>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private View.Place wanted = View.Place.MAP;
+
+    private final ReadOnlyObjectWrapper<Optional<EntityPage>> page =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private Function<Subject, Optional<EntityPage>> pages = _ -> Optional.empty();
+
+    /// The page of one entity, which covers the view that lists it.
+    ///
+    /// @param tab the ID of the selected tab; any other value selects the first
+    public record EntityPage(
+            Subject subject, View.Place home, StringProperty tab, Content content) {}
 
     /// Adds a view until `owner` ends. It is shown at once if it is the first one, or if it was
     /// requested before it was added.
@@ -72,8 +85,32 @@ public final class Views {
 
     /// Shows a view; one that does not exist yet is shown as soon as it does.
     public void show(View.Place place) {
+        closePage();
         wanted = place;
         at(place).ifPresent(view -> shown.set(Optional.of(view)));
+    }
+
+    /// Sets what creates the page of an entity, if its kind has one.
+    public void providePages(Function<Subject, Optional<EntityPage>> source) {
+        pages = source;
+    }
+
+    public ReadOnlyObjectProperty<Optional<EntityPage>> page() {
+        return page.getReadOnlyProperty();
+    }
+
+    /// Opens an entity's page on a tab; does nothing if its kind has no page.
+    public void openPage(Subject subject, String tab) {
+        pages.apply(subject)
+                .ifPresent(opened -> {
+                    show(opened.home());
+                    opened.tab().set(tab);
+                    page.set(Optional.of(opened));
+                });
+    }
+
+    public void closePage() {
+        page.set(Optional.empty());
     }
 
     /// Returns the place that was last asked for. Another view is shown while it has none, as the
@@ -87,6 +124,9 @@ public final class Views {
     }
 
     private void remove(View view) {
+        if (shown.get().equals(Optional.of(view))) {
+            closePage();
+        }
         all.remove(view);
         if (shown.get().equals(Optional.of(view))) {
             shown.set(all.stream().findFirst());

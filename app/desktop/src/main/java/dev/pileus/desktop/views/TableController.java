@@ -212,6 +212,7 @@ final class TableController<T> {
     private void inspect(boolean wanted) {
         if (wanted && !table.getSelectionModel().isEmpty()) {
             shell.inspectorOpen().set(true);
+            shell.selection().entity().get().ifPresent(one -> shell.views().openPage(one, ""));
         }
     }
 

@@ -225,6 +225,24 @@ class TableIT {
     }
 
     @Test
+    void opensAPageThatAnotherSelectionOrItsLinkCloses() {
+        console.robot().clickOn("web-02").push(KeyCode.ENTER);
+        console.awaitClickable("#page-back");
+        assertThat(console.saidIn(".entity-page")).contains("web-02", "Overview");
+        assertThat(console.shows(".inspector")).isFalse();
+        console.assertNothingCut(".entity-page");
+        console.photograph("instance-page");
+
+        console.click("#page-back");
+        assertThat(console.shows(".entity-page")).isFalse();
+        console.robot().push(KeyCode.ENTER);
+        console.awaitClickable("#page-back");
+        Desktop.act(
+                () -> console.shell().selection().select(new Entity.Instance("default", "web-01")));
+        assertThat(console.shows(".entity-page")).isFalse();
+    }
+
+    @Test
     void leavesTheFilterWithoutAMouse() {
         type("gpu-train-03");
         console.robot().push(KeyCode.DOWN).push(KeyCode.DOWN);
