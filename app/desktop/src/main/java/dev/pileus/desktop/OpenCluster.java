@@ -39,6 +39,7 @@ import dev.pileus.desktop.members.MemberChanges;
 import dev.pileus.desktop.members.MemberTabs;
 import dev.pileus.desktop.members.join.InvitationService;
 import dev.pileus.desktop.members.join.JoinActions;
+import dev.pileus.desktop.network.internal.NetworkPageTabs;
 import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
@@ -185,6 +186,7 @@ final class OpenCluster implements AutoCloseable {
         instanceWindow.offerLog();
         new DefinitionTabs(context, history).addTo(inspector);
         new AclActions(context).offer();
+        new NetworkPageTabs(context).addTo(inspector);
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);

@@ -53,7 +53,7 @@ class NetworkLeasesIT {
         try (var window = new LiveConsole(settings)) {
             window.connect(pileus.socket("m1"), image -> !image.members().isEmpty());
             openLeases(window);
-            window.awaitSaid("No addresses are leased.");
+            window.awaitSaid("No addresses are known.");
             pileus.launch("c1", "m1", "--network", NETWORK);
             pileus.takeAddress("c1");
             awaitLease(window, "10.211.9.");
@@ -79,8 +79,10 @@ class NetworkLeasesIT {
 
     private static void openLeases(LiveConsole window) {
         var network = new Entity.Network("default", NETWORK);
-        window.click("#nav-networks");
-        Desktop.act(() -> window.console().shell().selection().select(network));
-        window.openTab("leases");
+        window.awaitImage(
+                "the network",
+                Duration.ofMinutes(1),
+                image -> image.definitions().network("default", NETWORK).isPresent());
+        Desktop.act(() -> window.console().shell().views().openPage(network, "addresses"));
     }
 }

@@ -203,7 +203,7 @@ public final class Tour {
                             .of(POOL)
                             .on("volumes")
                             .pressing("#select-volume-backups", "#select-volume-uploads"),
-                    new Shot("leases", View.Place.NETWORKS).of(NETWORK).on("leases"),
+                    new Shot("leases", View.Place.NETWORKS).of(NETWORK).on("addresses"),
                     new Shot("network-new", View.Place.NETWORKS)
                             .doing("network.create")
                             .typing(
@@ -350,6 +350,9 @@ public final class Tour {
         } else {
             shell.selection().select(shot.selected());
             shell.inspectorOpen().set(true);
+            if (shot.selected() instanceof Entity.Network) {
+                shell.views().openPage(shot.selected(), shot.tab());
+            }
         }
         shell.actions().offeredFor(shot.selected()).stream()
                 .filter(action -> action.id().equals(shot.action()))

@@ -11,6 +11,7 @@ import dev.pileus.model.acl.internal.NetworkAcl;
 import dev.pileus.model.acl.internal.NetworkAclKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.GuidePage.Table;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -64,7 +65,8 @@ public final class AclResourceView extends ResourceView<NetworkAcl> {
         return acl.description();
     }
 
-    private static Phrase lines(List<AclRule> rules) {
+    /// Returns one line for each rule.
+    public static Phrase lines(List<AclRule> rules) {
         return rules.isEmpty()
                 ? Phrase.of("acl.rules.none")
                 : new Phrase.Joined("\n", rules.stream().map(AclRule::summary).toList());

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.api.Network.NetworkState;
 import dev.pileus.client.ClientException;
 import dev.pileus.desktop.base.Lifetime;
@@ -12,7 +11,6 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -20,9 +18,7 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -33,8 +29,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
-/// The inspector's pages of a network: its state on each member, and its leases. No event reports a
-/// change of either, so they are polled while they are shown.
+/// The tab with a network's state on each member. No event reports a change, so it is polled while
+/// it is shown.
 final class NetworkTabs {
     /// Maximum number of members queried concurrently.
     private static final int AT_ONCE = 8;
@@ -51,10 +47,9 @@ final class NetworkTabs {
         this.context = context;
     }
 
-    /// Adds a network's state and leases tabs to the inspector, until the connection ends.
+    /// Adds a network's state tab to the inspector, until the connection ends.
     void addTo(Inspector inspector) {
         inspector.add(tab("traffic", this::states, NetworkTabs::state), context.lifetime());
-        inspector.add(tab("leases", this::leases, (lease, _) -> lease(lease)), context.lifetime());
     }
 
     private <T> DetailTab tab(
@@ -84,31 +79,6 @@ final class NetworkTabs {
         timer.play();
         shown.atEnd(timer::stop);
         return ticks;
-    }
-
-    /// Reads the leases of every project that uses the network, since servers list only those of
-    /// the requested project.
-    private List<NetworkLease> leases(Entity.Network network) {
-        var users =
-                context.image().definitions().network(network.project(), network.name()).stream()
-                        .flatMap(found -> found.usedBy().stream())
-                        .flatMap(url -> InstanceKey.ofUrl(url).stream());
-        return Stream.concat(Stream.of(network.project()), users.map(InstanceKey::project))
-                .distinct()
-                .flatMap(project ->
-                        context.server().networks().leases(project, network.name()).stream())
-                .distinct()
-                .toList();
-    }
-
-    private static Node lease(NetworkLease lease) {
-        var address = Widgets.label(lease.address(), "mono");
-        var where =
-                Stream.of(lease.location(), lease.hwaddr())
-                        .filter(word -> !word.isEmpty())
-                        .collect(Collectors.joining(" · "));
-        return DetailPage.row(
-                new VBox(new Label(lease.hostname()), DetailPage.remark(where)), address);
     }
 
     /// A network's link state and traffic counters on one member.

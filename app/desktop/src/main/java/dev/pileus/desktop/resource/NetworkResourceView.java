@@ -5,9 +5,11 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.network.internal.NetworkSurvey;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.GuidePage.Table;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
@@ -49,7 +51,9 @@ final class NetworkResourceView extends ResourceView<Network> {
                 Phrase.verbatim(network.name()),
                 States.defined(network.status()),
                 PlainPage.joined(
-                        Phrase.verbatim(network.type()), States.definition(network.status())),
+                        Phrase.verbatim(network.type()),
+                        Phrase.verbatim(NetworkSurvey.subnets(network)),
+                        States.definition(network.status())),
                 List.of(
                         Fact.of(
                                 "inspector.ipv4",

@@ -60,7 +60,7 @@ class BridgeForwardsIT {
                 "network", "create", "pltfw0", "ipv4.address=10.99.0.1/24", "ipv6.address=none");
         try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
             var server = console.client;
-            
+
             console.run(plan(console, KIND.publish(server, SECOND, PORT)));
             var outdated = KIND.publish(server, SECOND, PORT.with("listen_port", "81"));
             cluster.client(
@@ -81,19 +81,23 @@ class BridgeForwardsIT {
             assertThat(edited.config()).containsEntry("user.team", "shop");
 
             console.run(plan(console, KIND.publish(server, FIRST, PORT)));
-var deleted = console.run(plan(console, ResourceRequest.deletion(SECOND)));
+            var deleted = console.run(plan(console, ResourceRequest.deletion(SECOND)));
             assertThat(KIND.list(server)).map(KIND::subject).containsExactly(FIRST);
             console.undo(deleted);
             assertThat(KIND.read(server, SECOND).value()).isEqualTo(edited);
-            
-// Incus 7 takes the first member's row, and violates a constraint of its database.
-var shared = console.attempt(plan(console, KIND.publish(server, SECOND, PORT.with("listen_port", "82"))));
-if (!shared.isDone()) {
-assertThat(cluster).isInstanceOf(IncusCluster.class);
-assertThat(LiveRequests.said(shared.remarks())).contains("UNIQUE constraint");
-}
-assertThat(KIND.read(server, SECOND).value().ports()).hasSize(shared.isDone() ? 3 : 2);
-assertThat(KIND.read(server, FIRST).value().ports()).containsExactly(PORT);
+
+            // Incus 7 takes the first member's row, and violates a constraint of its database.
+            var shared =
+                    console.attempt(
+                            plan(
+                                    console,
+                                    KIND.publish(server, SECOND, PORT.with("listen_port", "82"))));
+            if (!shared.isDone()) {
+                assertThat(cluster).isInstanceOf(IncusCluster.class);
+                assertThat(LiveRequests.said(shared.remarks())).contains("UNIQUE constraint");
+            }
+            assertThat(KIND.read(server, SECOND).value().ports()).hasSize(shared.isDone() ? 3 : 2);
+            assertThat(KIND.read(server, FIRST).value().ports()).containsExactly(PORT);
         }
     }
 
@@ -105,4 +109,3 @@ assertThat(KIND.read(server, FIRST).value().ports()).containsExactly(PORT);
                 PlanningContext.of(""));
     }
 }
-//imports

@@ -20,7 +20,7 @@ public interface ListenerKind<S extends NetworkItem.Id, U extends Record>
         return routes(subject(item), writable(item));
     }
 
-    /// Returns the first value that servers refuse.
+    @Override
     default Optional<Phrase> fault(S id, U content, Network network) {
         return ListenerReview.fault(id, routes(id, content), network);
     }

@@ -42,6 +42,9 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
     /// Identifies an item. Kinds that are always cluster-wide ignore the member.
     S id(Network network, String name, String member);
 
+    /// Returns the first value that servers refuse.
+    Optional<Phrase> fault(S id, U content, Network network);
+
     default boolean isOffered(Network network, ClusterImage image) {
         return isSupported(image) && hasCollection(network);
     }

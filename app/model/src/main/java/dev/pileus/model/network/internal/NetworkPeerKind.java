@@ -12,6 +12,7 @@ import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.resource.internal.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -130,8 +131,22 @@ public record NetworkPeerKind()
         return List.of();
     }
 
+    @Override
+    public Optional<Phrase> fault(Id id, Update content, Network network) {
+        if (!NetworkAcl.isName(id.name())) {
+            return Optional.of(Phrase.of("acl.bad.name"));
+        }
+        return content.target().isEmpty()
+                        || content.target().equals(id.project() + "/" + id.network())
+                ? Optional.of(Phrase.of("networks.bad.peer"))
+                : Optional.empty();
+    }
+
     /// Returns the state of a peering.
     public Remark mark(NetworkItem peer, ClusterImage image) {
+        if (doubt(image).isPresent() || !(image.link() instanceof Link.Connected)) {
+            return Remark.neutral("networks.mark.unknown", Phrase.of("networks.doubt.outdated"));
+        }
         return switch (peer.status()) {
             case "Created" -> new Remark(Tone.OK, Phrase.of("networks.peer.created"));
             case "Pending" ->

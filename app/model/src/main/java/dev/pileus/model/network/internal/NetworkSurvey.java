@@ -10,6 +10,7 @@ import dev.pileus.model.acl.internal.AttachedNic;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public record NetworkSurvey(
     }
 
     /// Returns what is known without asking a server.
-    public static NetworkSurvey unasked(Network network, ClusterImage image) {
+    static NetworkSurvey unasked(Network network, ClusterImage image) {
         return new NetworkSurvey(
                 network,
                 image,
@@ -62,6 +63,9 @@ public record NetworkSurvey(
 
     /// Asks the server; blocks. A failed request leaves its part unknown.
     public static NetworkSurvey read(ServerApi api, Network network, ClusterImage image) {
+        if (!(image.link() instanceof Link.Connected)) {
+            return unasked(network, image);
+        }
         var server = api.within(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT));
         var project = NetworkItemKind.askedProject(network, image);
         var nics = AttachedNic.on(network, image);
