@@ -18,6 +18,8 @@ import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.figures.FigureTabs;
 import dev.pileus.desktop.formation.FormationActions;
+import dev.pileus.desktop.forms.internal.ConfigForms;
+import dev.pileus.desktop.forms.internal.FormTabs;
 import dev.pileus.desktop.groups.GroupActions;
 import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.history.ClusterHistory;
@@ -128,6 +130,7 @@ final class OpenCluster implements AutoCloseable {
                         new ClusterMapActions(shell, shown, maintenance, changes, joins));
         var memberTabs = new MemberTabs(context);
         memberTabs.addInstances(inspector);
+        new FormTabs(context, new ConfigForms(context)).addTo(inspector);
         new ConfigTabs(context).addTo(inspector, lifetime);
         memberTabs.addState(inspector);
         new SnapshotTab(context, live).addTo(inspector);

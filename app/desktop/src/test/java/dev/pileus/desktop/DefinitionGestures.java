@@ -129,15 +129,15 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
     private void edit(Entity entity, String kind, String name) {
         openConfig(entity);
         write("description: dropped\n");
-        window().click("#config-reload");
+        window().click("#form-discard");
         await("the old text").atMost(TIMEOUT).until(() -> !text().contains("dropped"));
         var before = text();
         write(before.replaceFirst("config:( \\{})?", "config:\n  no.such.key: x"));
-        window().click("#config-apply");
-        window().awaitSaid("no.such.key");
+        window().click("#form-save");
+        window().click("#plan-run");
+        window().awaitNotice("no.such.key");
         write(before.replaceFirst("description:.*", "description: edited"));
-        window().click("#config-apply");
-        window().awaitSaid("Applied.");
+        new FormGestures(window()).save();
         assertThat(user.cluster().client(kind, "show", name, "--project", BLUE))
                 .contains("description: edited");
     }
@@ -191,12 +191,10 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
         var project = new Entity.Project(BLUE);
         openConfig(project);
         write(text().replaceFirst("description:.*", "description: meanwhile"));
-        window().click("#config-apply");
-        window().awaitSaid("Applied.");
+        new FormGestures(window()).save();
         openConfig(new Entity.Profile(BLUE, "default"));
         write(text().replaceFirst("description:.*", "description: meanwhile"));
-        window().click("#config-apply");
-        window().awaitSaid("Applied.");
+        new FormGestures(window()).save();
     }
 
     /// Checks the effects of [#whileAMemberIsDown], once those that failed were tried again.
@@ -279,17 +277,16 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
                                         || now.definitions()
                                                 .profile(BLUE, entity.name())
                                                 .isPresent());
-        Desktop.act(() -> window().console().shell().selection().select(entity));
-        window().openTab("config");
+        new FormGestures(window()).open(entity, "yaml");
         await("the text").atMost(TIMEOUT).until(() -> text().contains("description:"));
     }
 
     private String text() {
-        return FxThread.ask(() -> ((CodeArea) window().node("#config-text")).getText());
+        return FxThread.ask(() -> ((CodeArea) window().node("#form-yaml")).getText());
     }
 
     private void write(String text) {
-        Desktop.act(() -> ((CodeArea) window().node("#config-text")).replaceText(text));
+        Desktop.act(() -> ((CodeArea) window().node("#form-yaml")).replaceText(text));
     }
 
     private String client(String command) {

@@ -1,10 +1,8 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.IncusCluster;
@@ -12,11 +10,8 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import javafx.scene.input.KeyCode;
-import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @RealContainers
 @ExtendWith(Desktop.class)
 class InstanceConfigIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String SMALL = "#config-text";
-    private static final String LARGE = "#config-large-text";
 
     @TempDir private Path settings;
 
@@ -38,18 +30,11 @@ class InstanceConfigIT {
         try (var window = LiveConsole.on(incus, settings, ClusterImage::isRead)) {
             var before = config(incus);
             var web = new Entity.Instance("default", "web");
-            Desktop.act(() -> window.console().shell().selection().select(web));
-            window.openTab("config");
-            await().atMost(TIMEOUT).until(() -> text(window, SMALL).contains("user.prompt"));
-            assertThat(text(window, SMALL)).doesNotContain("volatile");
-            window.photographInAllLooks("instance-config");
-            window.click("#config-volatile");
-            assertThat(text(window, SMALL)).contains("volatile.uuid");
-            window.click("#config-volatile");
-
-            window.click("#config-enlarge");
+            var form = new FormGestures(window);
+            form.open(web, "yaml");
+            assertThat(form.yaml()).contains("user.prompt").doesNotContain("volatile");
             var edited =
-                    text(window, LARGE)
+                    form.yaml()
                             .replace("config:\n", "config:\n  user.release: 24.10\n")
                             .replace(
                                     "devices: {}",
@@ -61,17 +46,13 @@ class InstanceConfigIT {
                                         path: /dev/extra
                                         mode: 0660\
                                     """);
-            Desktop.act(() -> ((CodeArea) window.node(LARGE)).replaceText(edited));
-            assertThat(window.node(LARGE).getBoundsInLocal().getWidth()).isGreaterThan(900);
-            window.photographInAllLooks("instance-config-large");
-            window.click(LARGE);
-            window.robot().push(KeyCode.ESCAPE);
-            Desktop.settle();
-            assertThat(window.console().shell().dialog().get()).isEmpty();
-            assertThat(text(window, SMALL)).isEqualTo(edited);
-            window.click("#config-enlarge");
-            window.click("#config-large-apply");
-            window.awaitSaid("Applied.");
+            form.editYaml(_ -> edited);
+            window.photographInAllLooks("instance-config");
+            window.type("#form-search", "volatile");
+            window.awaitSaid("volatile.uuid");
+            window.click("#form-section-yaml");
+            assertThat(form.yaml()).isEqualTo(edited);
+            form.save();
 
             assertThat(incus.client("config", "device", "get", "web", "zero", "mode").strip())
                     .isEqualTo("0660");
@@ -88,9 +69,5 @@ class InstanceConfigIT {
                 .entries()
                 .forEach((key, value) -> config.put(key, value.text()));
         return config;
-    }
-
-    private static String text(LiveConsole window, String area) {
-        return FxThread.ask(() -> ((CodeArea) window.node(area)).getText());
     }
 }

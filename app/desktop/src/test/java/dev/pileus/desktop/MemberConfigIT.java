@@ -11,6 +11,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
+import javafx.scene.input.KeyCode;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -45,6 +46,14 @@ class MemberConfigIT {
             write(window, "descripton: rack 7\n");
             window.awaitSaid("Line 1: \"descripton\" is not a known key.");
 
+            window.click("#config-enlarge");
+            window.click("#config-large-text");
+            assertThat(window.node("#config-large-text").getBoundsInLocal().getWidth())
+                    .isGreaterThan(900);
+            window.robot().push(KeyCode.ESCAPE);
+            Desktop.settle();
+            assertThat(window.console().shell().dialog().get()).isEmpty();
+            assertThat(text(window)).contains("rack 7");
             window.click("#config-reload");
             await("the text").atMost(TIMEOUT).until(() -> text(window).contains("description:"));
             cluster.client("cluster", "set", "m2", "user.by=another");

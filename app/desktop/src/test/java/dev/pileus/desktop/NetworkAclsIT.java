@@ -19,7 +19,6 @@ import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.ServiceHosts;
 import java.nio.file.Path;
 import java.util.Map;
-import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -114,20 +113,16 @@ class NetworkAclsIT {
 
     private static void attachInYamlAndUndo(LiveConsole window, RealCluster cluster) {
         var shell = window.console().shell();
-        Desktop.act(() -> EntitySource.show(new Entity.Instance("default", "shop"), shell));
-        window.openTab("config");
-        var area = (CodeArea) window.node("#config-text");
-        window.awaitShown("the NIC", () -> FxThread.ask(() -> area.getText().contains("ovn0")));
-        Desktop.act(() ->
-                area.replaceText(area.getText().replace("ovn0", "ovn0\n    security.acls: web")));
-        window.click("#config-apply");
+        var form = new FormGestures(window);
+        form.open(new Entity.Instance("default", "shop"), "yaml");
+        form.editYaml(text -> text.replace("ovn0", "ovn0\n    security.acls: web"));
+        form.review();
         window.awaitSaid("1 instance will be cut off from all outgoing connections on eth0");
         run(window);
         assertThat(cluster.client("config", "show", "shop")).contains("security.acls: web");
         window.robot().clickOn("Undo");
         run(window);
         assertThat(cluster.client("config", "show", "shop")).doesNotContain("security.acls");
-        window.robot().clickOn("Overview");
         Desktop.act(() -> EntitySource.show(ACL, shell));
     }
 

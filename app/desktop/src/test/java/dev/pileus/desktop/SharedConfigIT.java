@@ -3,8 +3,6 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -14,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import javafx.scene.input.KeyCode;
-import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,20 +77,16 @@ class SharedConfigIT {
 
     private static void apply(
             LiveConsole window, Entity entity, String loaded, UnaryOperator<String> edit) {
-        Desktop.act(() -> {
-            window.console().shell().showSuccessesFor(Duration.ofHours(1));
-            EntitySource.show(entity, window.console().shell());
-        });
-        window.openTab("config");
+        Desktop.act(() -> window.console().shell().showSuccessesFor(Duration.ofHours(1)));
+        var form = new FormGestures(window);
+        form.open(entity, "yaml");
         await().atMost(TIMEOUT).until(() -> text(window).contains(loaded));
-        var edited = edit.apply(text(window));
-        Desktop.act(() -> ((CodeArea) window.node("#config-text")).replaceText(edited));
-        window.click("#config-apply");
+        form.editYaml(edit);
+        form.review();
     }
 
     private static void confirm(LiveConsole window) {
-        window.click("#plan-run");
-        window.awaitSaid("Applied.");
+        new FormGestures(window).confirm();
     }
 
     private static void undo(LiveConsole window) {
@@ -102,6 +95,6 @@ class SharedConfigIT {
     }
 
     private static String text(LiveConsole window) {
-        return FxThread.ask(() -> ((CodeArea) window.node("#config-text")).getText());
+        return new FormGestures(window).yaml();
     }
 }

@@ -31,7 +31,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// Edits the configuration of a member, instance, pool or other entity as YAML, in the inspector or
+/// Edits the configuration of a member or other entity without a form as YAML, in the inspector or
 /// enlarged to the whole window. After a concurrent change both versions are shown. Unsent edits
 /// are restored when the editor is reopened.
 public final class ConfigEditor implements Content {
@@ -131,10 +131,6 @@ public final class ConfigEditor implements Content {
             var remark = YamlTyping.explain(text, malformed.line(), malformed.fault());
             state.set(new State(edited, remark, true, false, false));
         }
-    }
-
-    void showVolatile(boolean wanted) {
-        state.set(State.saved(draft().showingVolatile(wanted), NO_REMARK));
     }
 
     /// Shows the result of a planned edit or of its undo, unless that would discard unsent text.

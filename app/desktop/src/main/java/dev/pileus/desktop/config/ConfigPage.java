@@ -12,7 +12,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -34,7 +33,7 @@ final class ConfigPage {
     private final VBox other;
     private final SplitPane versions = new SplitPane();
     private final Label remark = new Label();
-    private final CheckBox volatileKeys = new CheckBox();
+
     private final CheckBox agreement = new CheckBox();
     private final Button apply = new Button();
     private final Button reload = new Button();
@@ -55,7 +54,7 @@ final class ConfigPage {
         var page =
                 page(
                         "config-",
-                        Widgets.row(8, volatileKeys, Widgets.gap(), button),
+                        Widgets.row(8, Widgets.gap(), button),
                         Widgets.row(8, Widgets.gap(), reload, apply));
         page.getStyleClass().addAll("inspector-page", "config");
         return page;
@@ -69,7 +68,7 @@ final class ConfigPage {
                 page(
                         "config-large-",
                         Widgets.row(8, title),
-                        Widgets.row(8, volatileKeys, Widgets.gap(), button, reload, apply));
+                        Widgets.row(8, Widgets.gap(), button, reload, apply));
         page.getStyleClass().add("dialog-card");
         page.setMaxWidth(WIDEST);
         return page;
@@ -92,9 +91,7 @@ final class ConfigPage {
         remark.setId(prefix + "remark");
         remark.setWrapText(true);
         remark.setMinHeight(Region.USE_PREF_SIZE);
-        volatileKeys.setId(prefix + "volatile");
-        volatileKeys.setTooltip(new Tooltip(messages.text("config.volatile.help")));
-        volatileKeys.setOnAction(_ -> editor.showVolatile(volatileKeys.isSelected()));
+
         agreement.setId(prefix + "agreement");
         agreement.setWrapText(true);
         agreement.selectedProperty().addListener(_ -> show(editor.state().getValue()));
@@ -124,10 +121,7 @@ final class ConfigPage {
         var draft = state.draft();
         showTexts(draft);
         mine.setEditable(!state.sending());
-        volatileKeys.setText(messages.text("config.volatile.show", draft.volatileCount()));
-        volatileKeys.setSelected(draft.showsVolatile());
-        volatileKeys.setDisable(draft.isChanged());
-        Widgets.show(volatileKeys, draft.volatileCount() > 0);
+
         var refusal = editor.refusal().getValue();
         remark.setText(messages.text(refusal.filter(_ -> !state.isFault()).orElse(state.remark())));
         remark.getStyleClass().setAll("label", state.isFault() ? "config-fault" : "quiet-text");

@@ -2,6 +2,7 @@ package dev.pileus.desktop.config;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.forms.internal.ConfigForms;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.model.change.Consent;
@@ -12,8 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Provides the inspector's YAML configuration tab for members, instances, storage pools, networks,
-/// profiles, projects and images.
+/// Provides the inspector's YAML configuration tab for what has no form: members, images and the
+/// resources of registered collections.
 public final class ConfigTabs {
     private final ClusterContext context;
 
@@ -37,7 +38,10 @@ public final class ConfigTabs {
                 new DetailTab(
                         "config",
                         Phrase.of("config.title"),
-                        entity -> ConfigEditor.document(entity, context, Consent.NONE).isPresent(),
+                        entity ->
+                                !ConfigForms.hasForm(entity)
+                                        && ConfigEditor.document(entity, context, Consent.NONE)
+                                                .isPresent(),
                         entity -> editors.computeIfAbsent(entity, this::editor)),
                 lifetime);
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// @param open shows the form of a subject
 record FieldSearch(ClusterContext context, ConfigForms forms, Consumer<Subject> open)
         implements Search.SearchSource {
-    private static final int SHORTEST_WORD = 3;
+    private static final int SHORTEST_WORD = 2;
     private static final int MOST_SUBJECTS = 8;
 
     /// The distances added so that actions come first, and fields of unnamed instances last.

@@ -5,6 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.edits.internal.MemberKeys;
 import dev.pileus.model.forms.internal.ConfigForm;
+import dev.pileus.model.forms.internal.FormCatalog;
 import dev.pileus.model.forms.internal.FormDraft;
 import dev.pileus.model.forms.internal.FormTarget;
 import dev.pileus.model.forms.internal.FormYaml;
@@ -117,14 +118,23 @@ public final class FormEditor {
         var server = context.server();
         var capabilities = context.image().capabilities();
         var subject = target.subject();
-        if (metadata.get().equals(KeyMetadata.NONE)) {
-            load(() -> KeyMetadata.read(server, capabilities), metadata::set);
+        if (capabilities.describesKeys() && metadata.get().equals(KeyMetadata.NONE)) {
+            load(
+                    () -> KeyMetadata.read(server, capabilities),
+                    read -> {
+                        metadata.set(read);
+                        readMembers();
+                    });
         }
         if (subject instanceof Entity.Project && capabilities.tellsProjectUsage()) {
             load(() -> ProjectQuota.read(server, subject.name()), read -> quotas = read);
         }
-        if (!member.isEmpty()
-                && (subject instanceof Entity.Network || subject instanceof Entity.StoragePool)) {
+        readMembers();
+    }
+
+    private void readMembers() {
+        publish();
+        if (form.get().catalog().sections().contains(FormCatalog.MEMBERS)) {
             Stream.concat(
                             Stream.of(member),
                             draft.changes().stream().map(one -> one.field().member()))
@@ -132,7 +142,6 @@ public final class FormEditor {
                     .distinct()
                     .forEach(this::readMember);
         }
-        publish();
     }
 
     private void readMember(String name) {

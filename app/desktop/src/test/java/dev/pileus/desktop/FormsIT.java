@@ -1,0 +1,226 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Language;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealContainers;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import javafx.scene.input.KeyCode;
+import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The forms of all five kinds, on each product.
+@RealContainers
+@ExtendWith(Desktop.class)
+class FormsIT {
+    private static final ClusterOptions TWO = ClusterOptions.size(2).inNamespaces();
+    private static final Entity WEB = new Entity.Instance("default", "web");
+
+    @TempDir private Path settings;
+
+    @Test
+    @RealIncus
+    void onIncus() throws Exception {
+        try (var cluster = IncusCluster.start(TWO)) {
+            useForms(cluster, "incus");
+        }
+    }
+
+    @Test
+    @RealLxd
+    void onLxd() throws Exception {
+        try (var cluster = LxdCluster.start(TWO)) {
+            useForms(cluster, "lxd");
+        }
+    }
+
+    @Test
+    @RealPileus
+    void onOurEngine() throws Exception {
+        try (var cluster = PileusCluster.start(TWO)) {
+            useForms(cluster, "pileus");
+        }
+    }
+
+    private void useForms(RealCluster cluster, String product) throws Exception {
+        for (var command :
+                List.of(
+                        "profile create small",
+                        "profile set small limits.memory=128MiB",
+                        "project create shop",
+                        "network create formbr0 --target m1",
+                        "network create formbr0 --target m2",
+                        "network create formbr0 ipv4.address=none ipv6.address=none")) {
+            cluster.client(command.split(" "));
+        }
+        cluster.launch("web", "m1", "-p", "default", "-p", "small", "-c", "user.kept=yes");
+        try (var window = LiveConsole.on(cluster, settings, image -> image.pending().isEmpty())) {
+            Desktop.act(() -> {
+                window.console().shell().showSuccessesFor(Duration.ofHours(1));
+                window.console().shell().activityOpen().set(false);
+            });
+            var user = new Session(cluster, window, new FormGestures(window), product);
+            user.raisesMemory();
+            user.keepsADraft();
+            user.typesYaml();
+            user.setsAQuota();
+            user.editsAPoolAndOneMembersNetwork();
+            user.losesTheConnection();
+        }
+    }
+
+    private record Session(
+            RealCluster cluster, LiveConsole window, FormGestures form, String product) {
+        private String client(String command) {
+            return cluster.client(command.split(" ")).strip();
+        }
+
+        /// Reads a limit inside the container, under either version of control groups.
+        private String limit(String files) {
+            return cluster.client(
+                            "exec",
+                            "web",
+                            "--",
+                            "sh",
+                            "-c",
+                            "cd /sys/fs/cgroup; cat " + files + " 2>/dev/null; true")
+                    .strip();
+        }
+
+        private void photograph(String name) {
+            window.photographInAllLooks("form-" + name + "-" + product);
+            if (cluster instanceof IncusCluster) {
+                for (var language : List.of(Language.JAPANESE, Language.ENGLISH)) {
+                    Desktop.act(() -> window.console().shell().speak(language));
+                    window.assertNothingCut("#view");
+                }
+            }
+        }
+
+        void raisesMemory() {
+            window.robot().push(KeyCode.SHORTCUT, KeyCode.K).write("memory");
+            Desktop.settle();
+            window.robot().push(KeyCode.ENTER);
+            window.awaitSaid("profile small");
+            window.awaitShown("the focus", () -> window.node("#field-limits-memory").isFocused());
+            window.robot().write("256 MiB").push(KeyCode.ENTER);
+            form.confirm();
+            assertThat(limit("memory.max memory/memory.limit_in_bytes"))
+                    .isEqualTo(String.valueOf(256 << 20));
+            window.dismissNotices();
+        }
+
+        void keepsADraft() {
+            window.type("#field-limits-processes", "200");
+            window.type("#field-limits-cpu", "many");
+            form.review();
+            window.click("#plan-run");
+            window.awaitNotice("could not be changed");
+            window.dismissNotices();
+            window.type("#field-limits-cpu", "1");
+            form.review();
+            window.awaitClickable("#plan-run");
+            window.robot().push(KeyCode.ESCAPE);
+            window.click("#nav-members");
+            form.open(WEB, "resources");
+            window.awaitSaid("2 changes.");
+            photograph("instance");
+
+            client("config set web limits.processes=100 user.theirs=yes");
+            window.awaitSaid("while you were editing: limits.processes.");
+            assertThat(window.node("#form-save").isDisabled()).isTrue();
+            window.click("#form-mine");
+            window.click("#form-section-profiles");
+            window.click("#form-profile-remove-small");
+            form.save();
+            assertThat(client("config show web"))
+                    .contains("user.kept", "user.theirs")
+                    .doesNotContain("- small");
+            assertThat(limit("pids.max pids/pids.max")).isEqualTo("200");
+            window.awaitShown(
+                    "one processor", () -> limit("cpuset.cpus cpuset/cpuset.cpus").matches("\\d+"));
+        }
+
+        void typesYaml() {
+            form.open(new Entity.Profile("default", "small"), "yaml");
+            window.click("#form-yaml");
+            int caret = form.yaml().indexOf("config:") + "config:".length();
+            Desktop.act(() -> ((CodeArea) window.node("#form-yaml")).moveTo(caret));
+            window.robot().push(KeyCode.ENTER).write("proc").push(KeyCode.TAB).write("50");
+            window.click("#form-section-resources");
+            window.awaitSaid("this profile (was");
+            form.save();
+            assertThat(client("profile get small limits.processes")).isEqualTo("50");
+        }
+
+        void setsAQuota() {
+            form.open(new Entity.Project("default"), "quotas");
+            window.type("#field-limits-memory", "1 GiB");
+            form.save();
+            window.awaitSaid("256 MiB of 1 GiB");
+            photograph("project");
+        }
+
+        void editsAPoolAndOneMembersNetwork() {
+            var pool = client("profile device get default root pool");
+            form.open(new Entity.StoragePool(pool), "other");
+            photograph("pool");
+            window.type("#form-search", "user.rack");
+            window.type("#field-user-rack", "7");
+            form.save();
+            assertThat(client("storage get " + pool + " user.rack")).isEqualTo("7");
+
+            form.open(new Entity.Network("default", "formbr0"), "link");
+            window.type("#field-bridge-mtu", "1400");
+            window.click("#form-section-members");
+            window.choose("#form-member", "m2");
+            window.awaitShown("the keys of m2", () -> !window.says("not read"));
+            window.type("#field-bridge-external_interfaces", "absent0");
+            photograph("network");
+            form.review();
+            form.confirm();
+            assertThat(client("network show formbr0 --target m2")).contains("absent0", "1400");
+            assertThat(client("network show formbr0 --target m1")).doesNotContain("absent0");
+            window.robot().clickOn("Undo");
+            window.click("#plan-run");
+            window.awaitShown(
+                    "the undo",
+                    () ->
+                            !client("network show formbr0 --target m2")
+                                    .matches("(?s).*(absent0|1400).*"));
+            window.awaitNotice();
+            window.dismissNotices();
+        }
+
+        void losesTheConnection() {
+            form.open(new Entity.Project("shop"), "quotas");
+            window.type("#field-limits-instances", "3");
+            cluster.killDaemon("m1");
+            window.awaitImage(
+                    "the loss",
+                    Duration.ofMinutes(1),
+                    image -> !(image.link() instanceof Link.Connected));
+            cluster.startDaemon("m1");
+            window.awaitImage(
+                    "the return",
+                    Duration.ofMinutes(2),
+                    image -> image.link() instanceof Link.Connected);
+            form.save();
+            assertThat(client("project get shop limits.instances")).isEqualTo("3");
+        }
+    }
+}
