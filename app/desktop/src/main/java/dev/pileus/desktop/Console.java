@@ -12,6 +12,7 @@ import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.elsewhere.OtherClusters;
 import dev.pileus.desktop.inspector.Inspector;
+import dev.pileus.desktop.instances.ConsoleActions;
 import dev.pileus.desktop.sandbox.SandboxStart;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
@@ -121,17 +122,10 @@ final class Console {
         shell.clusters().open().set(Optional.of(entry));
         var opened =
                 new OpenCluster(
-                        shell,
-                        cluster,
-                        activity,
-                        inspector,
-                        tasks,
-                        services,
-                        settings,
-                        connection,
-                        remote);
+                        shell, cluster, activity, inspector, tasks, services, connection, remote);
         current = Optional.of(opened);
         nearby.offerAdd(opened.context());
+        new ConsoleActions(opened.context(), settings).addTo(inspector);
         if (options.shot().isEmpty() && options.dump().isEmpty()) {
             opened.record();
         }

@@ -47,7 +47,6 @@ import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.rolling.RollingWiring;
-import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.timeline.TimeSlider;
 import dev.pileus.desktop.warnings.WarningActions;
@@ -100,7 +99,6 @@ final class OpenCluster implements AutoCloseable {
             Inspector inspector,
             Tasks tasks,
             ConnectServices services,
-            Settings settings,
             ClusterConnection connection,
             String remote) {
         this.shell = shell;
@@ -174,7 +172,7 @@ final class OpenCluster implements AutoCloseable {
                 .offer();
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
-        var instanceWindow = new InstanceWindow(context, settings);
+        var instanceWindow = new InstanceWindow(context);
         instanceWindow.offer();
         var catalogs =
                 new ImageCatalogs(

@@ -6,6 +6,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -32,6 +33,7 @@ final class ConsoleFrame {
     ConsoleFrame(Messages messages) {
         this.messages = messages;
         node.setId("instance-console");
+        node.setPadding(new Insets(12, 24, 12, 24));
         message.setId("console-message");
         message.setMinHeight(Region.USE_PREF_SIZE);
         remedy.setMinWidth(Region.USE_PREF_SIZE);

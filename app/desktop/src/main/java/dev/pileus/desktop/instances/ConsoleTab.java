@@ -29,7 +29,7 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.Region;
 
 /// Connects to the text or graphical console of an instance, one at a time. Connects again when the
-/// instance has started anew, but never takes a console from another session unasked.
+/// instance has started anew, but forces a takeover only when asked.
 final class ConsoleTab {
     private final ClusterContext context;
     private final InstanceConsole console;

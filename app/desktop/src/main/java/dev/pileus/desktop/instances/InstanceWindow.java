@@ -3,7 +3,6 @@ package dev.pileus.desktop.instances;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.MacWindowKeys;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
 import dev.pileus.desktop.shell.UnfinishedWork;
@@ -22,7 +21,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javafx.event.Event;
-import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -41,7 +39,6 @@ import javafx.stage.Stage;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
@@ -50,14 +47,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 public final class InstanceWindow {
 
     private final ClusterContext context;
-    private final Settings settings;
     private final KeyCombination newTerminal;
     private final TabPane tabs = new TabPane();
     private final UnfinishedWork terminals = new UnfinishedWork();
     private Optional<Stage> stage = Optional.empty();
 
-    public InstanceWindow(ClusterContext context, Settings settings) {
-        this.settings = settings;
+    public InstanceWindow(ClusterContext context) {
         this.context = context;
         this.newTerminal = TerminalKeys.shortcut(context.shell().look().workstation(), KeyCode.T);
         tabs.setId("instance-tabs");
@@ -67,14 +62,12 @@ public final class InstanceWindow {
 
     private enum Page {
         TERMINAL,
-        CONSOLE,
         FILES,
         LOG;
 
         private Right right() {
             return switch (this) {
                 case TERMINAL -> Right.EXEC;
-                case CONSOLE -> Right.CONSOLE;
                 case FILES -> Right.FILES;
                 case LOG -> Right.NONE;
             };
@@ -91,11 +84,10 @@ public final class InstanceWindow {
         add(Page.FILES, MaterialDesignF.FOLDER_OUTLINE, entity -> instance(entity).isPresent());
     }
 
-    /// Registers the actions for an instance's console and log. It is separate so that they can be
+    /// Registers the action that shows an instance's log. It is separate so that it can be
     /// registered after the power actions: only the first actions get buttons in the inspector,
     /// where Stop is more useful.
     public void offerLog() {
-        add(Page.CONSOLE, MaterialDesignM.MONITOR, entity -> instance(entity).isPresent());
         add(Page.LOG, MaterialDesignT.TEXT_BOX_OUTLINE, entity -> instance(entity).isPresent());
     }
 
@@ -218,11 +210,6 @@ public final class InstanceWindow {
                         request.consume();
                     }
                 });
-            }
-            case CONSOLE -> {
-                var console = new ConsoleTab(context, instance, settings, shown).open();
-                console.setPadding(new Insets(12));
-                tab.setContent(console);
             }
             case LOG ->
                     tab.setContent(

@@ -137,7 +137,8 @@ public final class Form {
         return this;
     }
 
-    private Form block(Node node) {
+    /// Adds a node outside the current section, such as a part with sections of its own.
+    public Form block(Node node) {
         page.getChildren().add(node);
         return this;
     }

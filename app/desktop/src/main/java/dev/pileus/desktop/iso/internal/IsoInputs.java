@@ -110,15 +110,22 @@ public final class IsoInputs {
     public void addTo(Form form, Consumer<Form> imageFields) {
         var image = form.part();
         imageFields.accept(image);
-        form.changing(
-                        "instance-isos",
-                        () -> applies() ? Optional.of(select(form)) : Optional.empty(),
-                        machine,
-                        listing)
-                .changing(
-                        "instance-source",
-                        () -> hasChoice.getValue() ? Optional.empty() : Optional.of(image.node()),
-                        hasChoice);
+        var choices =
+                form.part()
+                        .changing(
+                                "instance-isos",
+                                () -> applies() ? Optional.of(select(form)) : Optional.empty(),
+                                machine,
+                                listing);
+        form.block(
+                choices.changing(
+                                "instance-source",
+                                () ->
+                                        hasChoice.getValue()
+                                                ? Optional.empty()
+                                                : Optional.of(image.node()),
+                                hasChoice)
+                        .node());
     }
 
     private Node select(Form form) {

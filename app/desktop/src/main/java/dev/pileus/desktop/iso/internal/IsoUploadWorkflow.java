@@ -62,7 +62,7 @@ final class IsoUploadWorkflow extends FormWorkflow {
         }
         form.section(Phrase.of("definitions.pool"))
                 .select("iso-pool", pool, IsoVolumes.pools(image))
-                .changing("iso-members", () -> members(form), pool);
+                .block(form.part().changing("iso-members", () -> members(form), pool).node());
     }
 
     private Optional<Node> members(Form form) {
