@@ -20,10 +20,12 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
 
-/// The table of the plan dialog, with one row per affected object. Grows to eight rows, then
+/// The table of the plan dialog, with one row per affected object. Grows to eight lines, then
 /// scrolls.
 final class PlanTable {
-    private static final int ROWS_SHOWN = 8;
+    /// The most pixels that the rows take, so that the cautions below them stay in sight.
+    private static final double ROWS_HEIGHT = 256;
+
     private static final double HEAD_HEIGHT = 34;
     private static final double SCROLL_BAR = 18;
 
@@ -74,7 +76,7 @@ final class PlanTable {
 
         nothing.setText(sheet.nothing());
         table.getItems().setAll(sheet.rows());
-        table.setFocusTraversable(sheet.rows().size() > ROWS_SHOWN);
+
         fit();
     }
 
@@ -93,10 +95,10 @@ final class PlanTable {
             }
             table.setFixedCellSize(fitted.rowHeight());
         }
-        var height =
-                HEAD_HEIGHT
-                        + Math.clamp(table.getItems().size(), 1, ROWS_SHOWN)
-                                * table.getFixedCellSize();
+        int shown = (int) (ROWS_HEIGHT / table.getFixedCellSize());
+        int rows = table.getItems().size();
+        table.setFocusTraversable(rows > shown);
+        var height = HEAD_HEIGHT + Math.clamp(rows, 1, shown) * table.getFixedCellSize();
         table.setMinHeight(height);
         table.setPrefHeight(height);
     }
