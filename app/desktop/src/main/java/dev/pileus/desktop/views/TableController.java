@@ -16,19 +16,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +91,7 @@ final class TableController<T> {
         filter.addEventFilter(KeyEvent.KEY_PRESSED, this::leaveFilter);
         table.addEventFilter(KeyEvent.KEY_PRESSED, this::begin);
         table.setOnKeyPressed(press -> inspect(press.getCode() == KeyCode.ENTER));
-        table.setOnMouseClicked(click -> inspect(click.getClickCount() == 2));
+        table.setOnMouseClicked(click -> inspect(click.getClickCount() == 2 && isOnRow(click)));
         listing.footer(shell, cluster)
                 .ifPresent(footer -> root.getChildren().add(footer.open(messages, lifetime)));
         watchStates();
@@ -207,6 +211,12 @@ final class TableController<T> {
             root.fireEvent(key);
             key.consume();
         }
+    }
+
+    /// Excludes the header and the scroll bars, where a double click has another meaning.
+    private static boolean isOnRow(MouseEvent click) {
+        return Stream.iterate((Node) click.getTarget(), Objects::nonNull, Node::getParent)
+                .anyMatch(node -> node instanceof TableRow<?> row && !row.isEmpty());
     }
 
     private void inspect(boolean wanted) {

@@ -243,6 +243,15 @@ class TableIT {
     }
 
     @Test
+    void opensAPageByADoubleClickOnlyOnARow() {
+        console.robot().clickOn("web-02");
+        console.robot().doubleClickOn(console.middleOf(".entity-table .column-header-background"));
+        assertThat(console.shows(".entity-page")).isFalse();
+        console.robot().doubleClickOn(console.middleOf(".entity-table"));
+        console.awaitClickable("#page-back");
+    }
+
+    @Test
     void leavesTheFilterWithoutAMouse() {
         type("gpu-train-03");
         console.robot().push(KeyCode.DOWN).push(KeyCode.DOWN);
