@@ -57,6 +57,8 @@ class NetworkPageIT {
                 attachAcl(window);
                 expectPage(guests, "192.0.2.131:80", "web-[12]");
                 peer(window);
+                window.openTab("traffic");
+                window.awaitSaid("Up · MTU");
                 window.openTab("addresses");
                 look(window, "addresses", "198.51.100.3");
                 window.openTab("overview");

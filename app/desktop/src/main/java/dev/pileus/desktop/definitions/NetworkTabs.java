@@ -16,8 +16,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Gatherers;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
@@ -49,14 +47,13 @@ final class NetworkTabs {
 
     /// Adds a network's state tab to the inspector, until the connection ends.
     void addTo(Inspector inspector) {
-        inspector.add(tab("traffic", this::states, NetworkTabs::state), context.lifetime());
+        inspector.add(tab(), context.lifetime());
     }
 
-    private <T> DetailTab tab(
-            String id, Function<Entity.Network, List<T>> read, BiFunction<T, Messages, Node> row) {
+    private DetailTab tab() {
         return new DetailTab(
-                id,
-                Phrase.of("definitions." + id),
+                "traffic",
+                Phrase.of("definitions.traffic"),
                 Entity.Network.class::isInstance,
                 network ->
                         (messages, shown) ->
@@ -66,9 +63,9 @@ final class NetworkTabs {
                                                 messages,
                                                 shown,
                                                 ticks(shown),
-                                                () -> read.apply((Entity.Network) network),
-                                                value -> row.apply(value, messages),
-                                                messages.text("definitions." + id + ".none"))));
+                                                () -> states((Entity.Network) network),
+                                                value -> state(value, messages),
+                                                messages.text("definitions.traffic.none"))));
     }
 
     private ObservableValue<Number> ticks(Lifetime shown) {
@@ -118,14 +115,19 @@ final class NetworkTabs {
     }
 
     private static List<Phrase> lines(NetworkState state, boolean up) {
-        return List.of(
+        var link =
                 Phrase.of(
                         up ? "definitions.traffic.up" : "definitions.traffic.down",
-                        Integer.toString(state.mtu())),
-                Phrase.of(
-                        "definitions.traffic.amount",
-                        new Phrase.Bytes(state.counters().bytesReceived()),
-                        new Phrase.Bytes(state.counters().bytesSent())));
+                        Integer.toString(state.mtu()));
+        // OVN networks have no counters.
+        return state.counters() == null
+                ? List.of(link)
+                : List.of(
+                        link,
+                        Phrase.of(
+                                "definitions.traffic.amount",
+                                new Phrase.Bytes(state.counters().bytesReceived()),
+                                new Phrase.Bytes(state.counters().bytesSent())));
     }
 
     private static Node state(LinkState state, Messages messages) {
