@@ -132,6 +132,17 @@ class PublishedPortsTest {
     }
 
     @Test
+    void doubtsASelfAssignedAddressBehindAnIpFilter() throws Exception {
+        answers.withObjectProperty("instances/web/state")
+                .withObject("/network/eth0/addresses/0")
+                .put("address", "198.51.100.77");
+        assertThat(mark(STRAY)).startsWith("OK");
+        changeWeb(web ->
+                web.withObject("/expanded_devices/eth0").put("security.ipv4_filtering", "true"));
+        assertThat(mark(STRAY)).startsWith("NEUTRAL Unknown");
+    }
+
+    @Test
     void doesNotJudgeAMachineWithoutAnAgent() throws Exception {
         changeWeb(web -> web.put("type", "virtual-machine"));
         answers.withObjectProperty("instances/web/state").put("processes", -1);
@@ -187,7 +198,8 @@ class PublishedPortsTest {
                                 plan(new ResourceRequest.Edit(FORWARD, ports(WEB), "")).cautions()))
                 .contains("192.0.2.130:8081 will no longer lead to")
                 .doesNotContain("8080");
-        assertThat(plan(ResourceRequest.deletion(FORWARD)).cautions()).hasSize(3);
+        assertThat(LiveRequests.said(plan(ResourceRequest.deletion(FORWARD)).cautions()))
+                .contains(":8080", ":8081", ":8082");
     }
 
     @Test

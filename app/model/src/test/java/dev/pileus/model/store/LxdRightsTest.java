@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.pileus.model.acl.internal.NetworkAcl;
+import dev.pileus.model.network.internal.ForwardKind;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.DefinitionChange;
@@ -157,6 +158,12 @@ class LxdRightsTest {
                         ON_BLUE + "can_delete_network_acls",
                         ON_BLUE + "network_manager",
                         "can_delete on acl"),
+                arguments(
+                        ResourceRequest.deletion(
+                                new ForwardKind.Id("blue", "br0", "192.0.2.1", "")),
+                        ON_BLUE + "can_edit_networks",
+                        ON_BLUE + "can_delete_networks",
+                        "can_edit on br0"),
                 arguments(
                         ResourceRequest.deletion(new Entity.Project("blue")),
                         ON_BLUE + "can_delete",

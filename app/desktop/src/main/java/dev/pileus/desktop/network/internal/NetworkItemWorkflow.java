@@ -23,6 +23,7 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 
 /// The form for a new or existing forward, load balancer or peer: its name and description, and the
 /// fields of a subclass.
@@ -110,6 +111,7 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
                                     .select("item-member", member, survey.image().memberNames())
                                     .node());
         }
+        identity.setMinWidth(Region.USE_PREF_SIZE);
         identity.setDisable(!isNew());
         var described =
                 form.part()

@@ -143,6 +143,15 @@ public final class AddressBook {
                 && (!nic.instance().isVirtualMachine() || state.processes() > 0);
     }
 
+    /// Returns whether a NIC filters addresses, and this one is not known to be assigned to it.
+    boolean mayFilter(AttachedNic nic, String address) {
+        var key = address.contains(":") ? "security.ipv6_filtering" : "security.ipv4_filtering";
+        return nic.keys().getOrDefault(key, "").matches("(?i)true|yes|on|1")
+                && byAddress.getOrDefault(address, List.of()).stream()
+                        .anyMatch(one ->
+                                one.type().equals("guest") && one.nic().equals(Optional.of(nic)));
+    }
+
     /// Returns whether the guest has an address on any interface, such as a bridge of its own.
     boolean uses(AttachedNic nic, String address) {
         return addresses(nic, _ -> true).anyMatch(address::equals);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// Finds what a change of a forward or load balancer does, and what prevents it.
 record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
     private static final int NAMED = 3;
+    private static final int LINES = 6;
     private static final int SSH = 22;
 
     KindReview of(List<PortRoute> before, List<PortRoute> after, Optional<Phrase> fault) {
@@ -31,20 +32,10 @@ record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
         var survey = NetworkSurvey.unasked(network, image);
         var marks = new PortMarks(survey);
         var cautions = new ArrayList<Remark>();
-        var effects = new ArrayList<Remark>();
-        for (var route : missing(before, after)) {
-            cautions.add(
-                    Remark.caution(
-                            "networks.plan.ends",
-                            route.publishedAt(),
-                            route.leadsTo(survey.book())));
-        }
-        for (var route : missing(after, before)) {
-            effects.add(
-                    Remark.neutral(
-                            "networks.plan.leads",
-                            route.publishedAt(),
-                            route.leadsTo(survey.book())));
+        cautions.addAll(
+                summary(Tone.CAUTION, "networks.plan.ends", missing(before, after), survey.book()));
+        var added = missing(after, before);
+        for (var route : added) {
             var mark = marks.of(route);
             if (mark.tone() == Tone.CAUTION) {
                 cautions.add(
@@ -74,7 +65,26 @@ record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
                             Phrase.of("networks.plan.silent", Phrase.firstOf(silent, NAMED, ", ")),
                             Phrase.of("networks.plan.silent.detail")));
         }
-        return new KindReview(List.of(), cautions, effects);
+        return new KindReview(
+                List.of(),
+                cautions,
+                summary(Tone.NEUTRAL, "networks.plan.leads", added, survey.book()));
+    }
+
+    /// Returns one remark with a line for each of the first routes; none if there are no routes.
+    private static List<Remark> summary(
+            Tone tone, String key, List<PortRoute> routes, AddressBook book) {
+        var lines = new ArrayList<Phrase>();
+        routes.stream()
+                .limit(LINES)
+                .forEach(route ->
+                        lines.add(Phrase.of(key, route.publishedAt(), route.leadsTo(book))));
+        if (routes.size() > LINES) {
+            lines.add(Phrase.more(routes.size() - LINES));
+        }
+        return lines.isEmpty()
+                ? List.of()
+                : List.of(new Remark(tone, new Phrase.Joined("\n", lines)));
     }
 
     /// Returns the routes with those of their targets that the other routes lack.

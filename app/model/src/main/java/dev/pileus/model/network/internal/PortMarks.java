@@ -152,10 +152,7 @@ public final class PortMarks {
     private boolean spansMembers() {
         var config = survey.network().config();
         return "fan".equals(config.get("bridge.mode"))
-                || config.keySet().stream()
-                        .anyMatch(key ->
-                                key.startsWith("tunnel.")
-                                        || key.equals("bridge.external_interfaces"));
+                || config.keySet().stream().anyMatch(key -> key.startsWith("tunnel."));
     }
 
     private Remark access(PortRoute route, PortRoute.Target target, AttachedNic nic) {
@@ -183,6 +180,9 @@ public final class PortMarks {
         boolean used = book.uses(nic, target.address());
         if (!used && book.hasReport(nic)) {
             return Optional.of(Remark.caution("networks.mark.unused", nic.title()));
+        }
+        if (book.mayFilter(nic, target.address())) {
+            return Optional.of(unknown(Phrase.of("networks.doubt.filter", nic.title())));
         }
         if (!used && !checksHealth(route)) {
             return Optional.of(unknown(Phrase.of("networks.doubt.guest", nic.title())));
