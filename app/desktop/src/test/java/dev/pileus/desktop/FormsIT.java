@@ -1,7 +1,9 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.Json;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Language;
@@ -14,8 +16,11 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.input.KeyCode;
 import org.fxmisc.richtext.CodeArea;
@@ -89,16 +94,43 @@ class FormsIT {
             return cluster.client(command.split(" ")).strip();
         }
 
-        /// Reads a limit inside the container, under either version of control groups.
-        private String limit(String files) {
-            return cluster.client(
-                            "exec",
-                            "web",
-                            "--",
-                            "sh",
-                            "-c",
-                            "cd /sys/fs/cgroup; cat " + files + " 2>/dev/null; true")
-                    .strip();
+        /// Checks that the form says "at once" exactly if the kernel has got the limit.
+        private void assertEffect(String field, String controller, String value, String... files) {
+            boolean promised =
+                    window.saidIn("#field-limits-" + field + "-row").toString().contains("at once");
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() ->
+                            assertThat(
+                                            limits(controller, files).stream()
+                                                    .anyMatch(one -> one.matches(value)))
+                                    .as(field)
+                                    .isEqualTo(promised));
+        }
+
+        /// Reads files of the container's control group and its parents, under either version.
+        private List<String> limits(String controller, String... files) throws IOException {
+            var pid =
+                    Json.mapper()
+                            .readTree(client("query /1.0/instances/web/state"))
+                            .path("pid")
+                            .asString();
+            var values = new ArrayList<String>();
+            for (var line : Files.readAllLines(Path.of("/proc", pid, "cgroup"))) {
+                var parts = line.split(":", 3);
+                if (!parts[1].isEmpty() && !parts[1].equals(controller)) {
+                    continue;
+                }
+                for (var group = Path.of("/sys/fs/cgroup", parts[1], parts[2]);
+                        group != null;
+                        group = group.getParent()) {
+                    for (var file : files) {
+                        if (Files.exists(group.resolve(file))) {
+                            values.add(Files.readString(group.resolve(file)).strip());
+                        }
+                    }
+                }
+            }
+            return values;
         }
 
         private void photograph(String name) {
@@ -119,8 +151,13 @@ class FormsIT {
             window.awaitShown("the focus", () -> window.node("#field-limits-memory").isFocused());
             window.robot().write("256 MiB").push(KeyCode.ENTER);
             form.confirm();
-            assertThat(limit("memory.max memory/memory.limit_in_bytes"))
-                    .isEqualTo(String.valueOf(256 << 20));
+            assertThat(client("config get web limits.memory")).isEqualTo("256MiB");
+            assertEffect(
+                    "memory",
+                    "memory",
+                    String.valueOf(256 << 20),
+                    "memory.max",
+                    "memory.limit_in_bytes");
             window.dismissNotices();
         }
 
@@ -150,9 +187,14 @@ class FormsIT {
             assertThat(client("config show web"))
                     .contains("user.kept", "user.theirs")
                     .doesNotContain("- small");
-            assertThat(limit("pids.max pids/pids.max")).isEqualTo("200");
-            window.awaitShown(
-                    "one processor", () -> limit("cpuset.cpus cpuset/cpuset.cpus").matches("\\d+"));
+            window.click("#form-section-resources");
+            assertEffect("processes", "pids", "200", "pids.max");
+            if (cluster instanceof IncusCluster) {
+                assertEffect("cpu", "cpuset", "\\d+", "cpuset.cpus");
+            } else {
+                assertThat(window.saidIn("#field-limits-cpu-row"))
+                        .contains("not stated by the server");
+            }
         }
 
         void typesYaml() {

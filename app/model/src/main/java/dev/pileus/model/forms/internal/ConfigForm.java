@@ -190,7 +190,9 @@ public final class ConfigForm {
                 draft.stored().value(field),
                 Optional.ofNullable(inherited.get(field)),
                 value.isEmpty() ? fallback(field) : owner(field),
-                describes ? KeyEffect.AT_ONCE : KeyEffect.of(target.scope(), key, instances));
+                describes
+                        ? KeyEffect.AT_ONCE
+                        : KeyEffect.of(target.scope(), key, instances, image.warnings()));
     }
 
     private Phrase fallback(Field field) {

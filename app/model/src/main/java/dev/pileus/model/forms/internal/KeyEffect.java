@@ -2,10 +2,12 @@ package dev.pileus.model.forms.internal;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.Warning;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// When a changed key takes effect. [#AT_ONCE] needs the server's word, or is one of the few keys
 /// for which tests observe it on servers that say nothing.
@@ -27,6 +29,7 @@ public enum KeyEffect {
     TRANSFER,
     CREATION,
     NEVER,
+    NO_CONTROLLER,
     UNSTATED;
 
     /// Matches the keys that servers let change while a virtual machine runs.
@@ -59,7 +62,11 @@ public enum KeyEffect {
     /// Returns the effect of a key.
     ///
     /// @param instances those that get the key; the least favourable one counts
-    static KeyEffect of(FormTarget.Scope scope, FormKey key, List<Instance> instances) {
+    static KeyEffect of(
+            FormTarget.Scope scope, FormKey key, List<Instance> instances, List<Warning> warnings) {
+        if (lacksController(key.name(), instances, warnings)) {
+            return NO_CONTROLLER;
+        }
         if (key.summary().startsWith("No effect")) {
             return NEVER;
         }
@@ -71,6 +78,40 @@ public enum KeyEffect {
                         scope == FormTarget.Scope.INSTANCE
                                 ? onInstances(key, instances)
                                 : UNSTATED);
+    }
+
+    /// Returns whether a container's member has warned that it lacks the control group for a limit.
+    /// Servers then store the limit and ignore it, as Incus 7 does on hosts with cgroup v1.
+    private static boolean lacksController(
+            String key, List<Instance> instances, List<Warning> warnings) {
+        var controller =
+                switch (key) {
+                    // Incus files a missing cpuset controller under the CPU controller.
+                    case "limits.cpu", "limits.cpu.nodes" -> "CPU(set)? controller";
+                    case "limits.cpu.allowance", "limits.cpu.priority" -> "CPU controller";
+                    case "limits.memory",
+                            "limits.memory.enforce",
+                            "limits.memory.swap",
+                            "limits.memory.swap.priority" ->
+                            "memory controller";
+                    case "limits.processes" -> "pids controller";
+                    case "limits.disk.priority" -> "blkio";
+                    default -> key.startsWith("limits.hugepages.") ? "hugetlb controller" : "";
+                };
+        if (controller.isEmpty()) {
+            return false;
+        }
+        var members =
+                warnings.stream()
+                        .filter(one ->
+                                !one.status().equals("resolved")
+                                        && one.type().matches(".*CGroup " + controller + ".*"))
+                        .map(Warning::location)
+                        .collect(Collectors.toSet());
+        return instances.stream()
+                .anyMatch(one ->
+                        !one.isVirtualMachine()
+                                && (members.contains(one.location()) || members.contains("")));
     }
 
     private static KeyEffect onInstances(FormKey key, List<Instance> instances) {
@@ -92,7 +133,7 @@ public enum KeyEffect {
                 || name.matches("environment\\..*|security\\.(nesting|privileged|idmap\\..*)")) {
             return RESTART;
         }
-        return live.startsWith("yes") || sizes || name.equals("limits.processes")
+        return live.startsWith("yes") || name.matches("limits\\.(memory|processes)")
                 ? AT_ONCE
                 : UNSTATED;
     }
@@ -104,7 +145,7 @@ public enum KeyEffect {
 
     /// Returns whether saving alone will not have the effect that the user expects.
     public boolean needsAttention() {
-        return this == RESTART || this == STOPPED_ONLY || this == NEVER;
+        return this == RESTART || this == STOPPED_ONLY || this == NEVER || this == NO_CONTROLLER;
     }
 
     public Phrase text() {

@@ -6,6 +6,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.Warning;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.resource.internal.FieldChange;
@@ -19,6 +20,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +146,30 @@ class ConfigFormTest {
         assertThat(effect("limits.cpu.allowance")).isEqualTo(KeyEffect.UNSTATED);
         image = image(Instance.CONTAINER, StatusCode.STOPPED);
         assertThat(effect("limits.memory")).isEqualTo(KeyEffect.NEXT_START);
+    }
+
+    @Test
+    void knowsThatAMemberWithoutTheControllerIgnoresALimit() {
+        var warning =
+                Json.mapper()
+                        .convertValue(
+                                Map.of(
+                                        "location",
+                                        "m1",
+                                        "status",
+                                        "acknowledged",
+                                        "type",
+                                        "Couldn't find the CGroup memory controller"),
+                                Warning.class);
+        assertThat(
+                        Stream.of("limits.memory", "limits.processes")
+                                .map(key ->
+                                        KeyEffect.of(
+                                                WEB.scope(),
+                                                FormKey.plain(key),
+                                                image.instances(),
+                                                List.of(warning))))
+                .containsExactly(KeyEffect.NO_CONTROLLER, KeyEffect.AT_ONCE);
     }
 
     @Test
