@@ -50,12 +50,12 @@ public enum Workstation {
 
     /// Returns whether a key triggers an action's shortcut.
     public boolean matches(KeyCombination shortcut, KeyEvent key) {
-        return shortcut.equals(DELETE) ? deletes(key) : shortcut.match(key);
+        return DELETE.equals(shortcut) ? deletes(key) : shortcut.match(key);
     }
 
     /// Returns the name of the keys that trigger an action's shortcut.
     public String name(KeyCombination shortcut) {
-        return this == MAC && shortcut.equals(DELETE) ? "Cmd+Backspace" : shortcut.getDisplayText();
+        return this == MAC && DELETE.equals(shortcut) ? "Cmd+Backspace" : shortcut.getDisplayText();
     }
 
     /// Renames the keys in a text that was written for a PC. Keeps Ctrl+C and Ctrl+D, which are the

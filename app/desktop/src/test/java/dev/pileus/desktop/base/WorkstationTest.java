@@ -2,11 +2,15 @@ package dev.pileus.desktop.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.model.text.Phrase;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 class WorkstationTest {
     @ParameterizedTest
@@ -44,5 +48,20 @@ class WorkstationTest {
         var key = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, meta);
 
         assertThat(system.matches(KeyCombination.valueOf("Delete"), key)).isEqualTo(deletes);
+    }
+
+    /// [KeyCombination#equals] compares only the modifiers.
+    @Test
+    void doesNotTakeATypedCharacterForDelete() {
+        var plus =
+                Action.of("add", Phrase.verbatim(""), MaterialDesignP.PLUS, _ -> true, _ -> {})
+                        .onCharacter("+")
+                        .keys()
+                        .orElseThrow();
+        var key =
+                new KeyEvent(
+                        KeyEvent.KEY_PRESSED, "+", "+", KeyCode.EQUALS, true, false, false, false);
+
+        assertThat(Workstation.LINUX.matches(plus, key)).isTrue();
     }
 }
