@@ -104,7 +104,7 @@ final class HistoryTexts {
     private static Optional<Phrase> subject(
             String action, HistorySubject subject, KnownNames names) {
         if (action.startsWith("operation-")) {
-            return names.operation(subject.name()).map(KnownNames.Named::title);
+            return names.operation(subject.name()).flatMap(KnownNames.Named::title);
         }
         var name =
                 switch (subject.kind()) {

@@ -25,7 +25,7 @@ final class KnownNames {
     /// An operation without its metadata, which holds a token's secret.
     ///
     /// @param title for a token, the name of the member or client that it admits
-    record Named(boolean token, Phrase title) {}
+    record Named(boolean token, Optional<Phrase> title) {}
 
     /// Notes the names of certificates, and returns whether any of them is new.
     boolean learnClients(List<Certificate> certificates) {
@@ -63,13 +63,18 @@ final class KnownNames {
         return operation.operationClass().equals(Operation.CLASS_TOKEN);
     }
 
-    private static Named named(Operation operation) {
+    /// Keeps the name of a token that is reported again without its metadata, as Incus 7 does.
+    private Named named(Operation operation) {
         if (!isToken(operation)) {
-            return new Named(false, WorkTexts.title(OperationWork.of(operation)));
+            return new Named(false, Optional.of(WorkTexts.title(OperationWork.of(operation))));
         }
         var request = operation.metadata().get("request");
         var member = operation.text("serverName");
         var name = member.isEmpty() && request != null ? request.path("name").asString("") : member;
-        return new Named(true, Phrase.verbatim(name.isEmpty() ? operation.description() : name));
+        return new Named(
+                true,
+                name.isEmpty()
+                        ? operation(operation.id()).flatMap(Named::title)
+                        : Optional.of(Phrase.verbatim(name)));
     }
 }

@@ -58,6 +58,8 @@ class KnownNamesTest {
     void tellsOfTokensWithoutTheirUrlOrId() {
         var token = Map.of("id", "4f1c", "class", "token", "metadata", Map.of("serverName", "m4"));
         names.learnOperations(List.of(Json.mapper().convertValue(token, Operation.class)));
+        var ended = Map.of("id", "4f1c", "class", "token", "description", "Executing operation");
+        names.learnOperations(List.of(Json.mapper().convertValue(ended, Operation.class)));
         names.learnOperations(List.of());
 
         var kind = HistorySubject.Kind.OTHER;
