@@ -45,7 +45,7 @@ record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardH
             }
         }
         var before = best.withColumns(Math.clamp(view.columns(), 1, most));
-        boolean steady = view.columns() > 0 && before.zoom(view) >= STEADY * best.zoom(view);
+        boolean steady = view.columns() > 0 && before.scale(view) >= STEADY * best.scale(view);
         return steady ? before : best;
     }
 
