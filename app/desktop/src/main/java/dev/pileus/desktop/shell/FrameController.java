@@ -135,7 +135,6 @@ final class FrameController {
 
     /// Shows the inspector while something is selected, unless it is closed or a page is open.
     private void showInspector() {
-
         boolean empty =
                 shell.selection().entity().get().isEmpty()
                         || shell.views().page().get().isPresent();
