@@ -155,6 +155,8 @@ class NetworkPageIT {
             Desktop.act(() -> window.console().shell().speak(language));
             Desktop.settle();
             window.awaitShown("the survey", () -> !window.saidIn(".entity-page").contains("…"));
+            Desktop.photograph(
+                    window.scene(), "network-" + name + "-" + language.locale().getLanguage());
             cut.addAll(
                     window.cutTexts(
                             window.shows(".dialog-card") ? ".dialog-card" : ".entity-page"));

@@ -24,12 +24,18 @@ import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.resource.internal.ResourceLists;
+import dev.pileus.model.services.internal.HostAnswers;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +72,8 @@ class PublishedPortsTest {
                             "network_forward",
                             "network_load_balancer",
                             "network_load_balancer_state");
+
+    private HostAnswers hosts = HostAnswers.NONE;
 
     @BeforeEach
     void giveWebTheMacAddressOfItsLease() {
@@ -140,6 +148,22 @@ class PublishedPortsTest {
         changeWeb(web ->
                 web.withObject("/expanded_devices/eth0").put("security.ipv4_filtering", "true"));
         assertThat(mark(STRAY)).startsWith("NEUTRAL Unknown");
+    }
+
+    @Test
+    void doubtsAPortBehindAFailedController() throws Exception {
+        var text = Phrase.verbatim("");
+        var fault = new ServiceAnswer.Fault("controller@m1", false, true, false, text);
+        hosts =
+                new HostAnswers(
+                        Map.of(
+                                new HostAnswers.Question(HostServices.OVN_DATABASES, "m1"),
+                                new ServiceAnswer(
+                                        ServiceAnswer.State.YES,
+                                        text,
+                                        List.of(fault),
+                                        Optional.of(scene.image().takenAt()))));
+        assertThat(mark(WEB)).startsWith("NEUTRAL Unknown: ovn-controller on m1");
     }
 
     @Test
@@ -296,7 +320,7 @@ class PublishedPortsTest {
     }
 
     private ClusterImage image(ServerApi server) {
-        var image = recorded.image(scene);
+        var image = Observations.add(recorded.image(scene), hosts);
         image = ResourceLists.add(image, KIND, KIND.list(server, image));
         return ResourceLists.add(
                 image, LoadBalancerKind.INSTANCE, LoadBalancerKind.INSTANCE.list(server, image));

@@ -1,5 +1,6 @@
 package dev.pileus.model.network.internal;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.Network;
 import dev.pileus.api.Network.NetworkLease;
@@ -146,7 +147,7 @@ public final class AddressBook {
     /// Returns whether a NIC filters addresses, and this one is not known to be assigned to it.
     boolean mayFilter(AttachedNic nic, String address) {
         var key = address.contains(":") ? "security.ipv6_filtering" : "security.ipv4_filtering";
-        return nic.keys().getOrDefault(key, "").matches("(?i)true|yes|on|1")
+        return Flags.isOn(nic.keys().getOrDefault(key, ""))
                 && byAddress.getOrDefault(address, List.of()).stream()
                         .anyMatch(one ->
                                 one.type().equals("guest") && one.nic().equals(Optional.of(nic)));

@@ -3,6 +3,7 @@ package dev.pileus.model.network.internal;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Flags;
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.model.acl.internal.NetworkAcl;
@@ -38,7 +39,7 @@ public record LoadBalancerKind()
         }
 
         public boolean checksHealth() {
-            return config.getOrDefault("healthcheck", "").matches("(?i)true|yes|on|1");
+            return Flags.isOn(config.getOrDefault("healthcheck", ""));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.model.acl.internal.AttachedNic;
 import dev.pileus.model.acl.internal.PortAccess;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -188,19 +189,25 @@ public final class PortMarks {
             return Optional.of(unknown(Phrase.of("networks.doubt.guest", nic.title())));
         }
         return (checksHealth(route) ? health(route, target, nic) : Optional.<Remark>empty())
-                .or(() -> gateway().map(PortMarks::unknown));
+                .or(() -> ovnDoubt(nic).map(PortMarks::unknown));
     }
 
-    private Optional<Phrase> gateway() {
+    private Optional<Phrase> ovnDoubt(AttachedNic nic) {
         if (!survey.network().type().equals("ovn")) {
             return Optional.empty();
         }
         if (survey.chassis().isEmpty()) {
             return Optional.of(Phrase.of("networks.doubt.gateway"));
         }
-        return survey.uplink().isEmpty()
-                ? Optional.of(Phrase.of("networks.doubt.uplink"))
-                : silence(TrafficPath.gatewayName(survey));
+        if (survey.uplink().isEmpty()) {
+            return Optional.of(Phrase.of("networks.doubt.uplink"));
+        }
+        var gateway = TrafficPath.gatewayName(survey);
+        return Stream.of(gateway, nic.instance().location())
+                .filter(member -> UplinkGateways.hasLostController(image, member))
+                .findFirst()
+                .map(member -> Phrase.of("networks.doubt.controller", member))
+                .or(() -> silence(gateway));
     }
 
     private boolean checksHealth(PortRoute route) {

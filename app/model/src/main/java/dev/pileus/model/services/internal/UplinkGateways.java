@@ -73,6 +73,11 @@ public record UplinkGateways(
                 .toList();
     }
 
+    /// Returns whether a member's `ovn-controller` was last found not to work.
+    public static boolean hasLostController(ClusterImage image, String member) {
+        return OvnDatabaseService.lostController(image).test(member);
+    }
+
     /// Returns how many gateways may be working.
     public int atMost() {
         return working.size() + unsure.size();
