@@ -111,7 +111,7 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
                                     .select("item-member", member, survey.image().memberNames())
                                     .node());
         }
-        identity.setMinWidth(Region.USE_PREF_SIZE);
+        ((Region) identity.getChildren().getFirst()).setMinWidth(220);
         identity.setDisable(!isNew());
         var described =
                 form.part()
