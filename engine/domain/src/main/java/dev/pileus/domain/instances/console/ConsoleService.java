@@ -97,7 +97,7 @@ public final class ConsoleService {
             throw new ApiException(
                     400, "This console is already connected. Force is required to take it over.");
         }
-        before.lines().close();
+        session.replace(before);
     }
 
     private void leave(HostedInstance guest, ExecSession session) {

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
@@ -35,12 +37,17 @@ public final class ExecSession {
     /// How long a client may take to read the remaining output after the command exits.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
+    /// How long the command of a replaced session may take to exit.
+    private static final Duration HANDOVER = Duration.ofSeconds(10);
+
     private final OperationChannels lines;
     private final Set<String> needed;
     private final Set<String> outputs;
     private final BooleanSupplier inputLost;
     private volatile Set<String> expected = Set.of();
     private final CompletableFuture<Execution> started = new CompletableFuture<>();
+    private final CountDownLatch finished = new CountDownLatch(1);
+    private volatile CountDownLatch predecessor = new CountDownLatch(0);
 
     private ExecSession(
             Map<String, Exchange> exchanges,
@@ -117,6 +124,13 @@ public final class ExecSession {
         expected = Set.of(CONTROL);
     }
 
+    /// Ends another session, and delays the command until that session's has exited. LXC refuses a
+    /// console that is still attached.
+    public void replace(ExecSession other) {
+        predecessor = other.finished;
+        other.lines.close();
+    }
+
     public OperationChannels lines() {
         return lines;
     }
@@ -132,6 +146,9 @@ public final class ExecSession {
                 throw new ApiException(400, "Timed out waiting for websockets to connect");
             }
             var _ = lines.awaitTaken(expected, CONTROL_GRACE);
+            if (!predecessor.await(HANDOVER.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new ApiException(400, "The previous session has not ended");
+            }
             try (var execution = start.get()) {
                 started.complete(execution);
                 var code = execution.await();
@@ -146,6 +163,7 @@ public final class ExecSession {
         } finally {
             started.cancel(false);
             lines.close();
+            finished.countDown();
         }
     }
 

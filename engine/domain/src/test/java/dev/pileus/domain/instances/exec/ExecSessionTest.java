@@ -98,6 +98,22 @@ class ExecSessionTest {
     }
 
     @Test
+    void startsOnlyAfterTheSessionThatItReplaces() {
+        var first = ExecSession.looking(this::secret);
+        var second = ExecSession.looking(this::secret);
+        second.replace(first);
+        var code = run(second);
+        connect(second, "0", new TestLine());
+        connect(second, "control", new TestLine().order("{\"command\":\"signal\",\"signal\":15}"));
+        assertThat(code).failsWithin(Duration.ofMillis(200));
+        assertThat(execution.orders).isEmpty();
+
+        assertThat(run(first)).failsWithin(Duration.ofSeconds(5));
+        await().until(() -> execution.orders.contains("signal 15"));
+        second.lines().close();
+    }
+
+    @Test
     void doesNotStartWhenItIsTakenOverFirst() {
         var session = ExecSession.interactive(this::secret);
         var code = run(session);
