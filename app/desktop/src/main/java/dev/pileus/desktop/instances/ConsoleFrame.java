@@ -14,6 +14,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -38,9 +40,18 @@ final class ConsoleFrame {
         message.setMinHeight(Region.USE_PREF_SIZE);
         remedy.setMinWidth(Region.USE_PREF_SIZE);
         bar.getChildren().setAll(message, remedy);
+        content.addEventHandler(KeyEvent.ANY, ConsoleFrame::keepFromPage);
         content.setMinSize(0, 0);
         content.setPrefSize(0, 0);
         VBox.setVgrow(content, Priority.ALWAYS);
+    }
+
+    /// Stops keys such as Delete, typed just after a session has ended, from acting on the
+    /// instance.
+    private static void keepFromPage(KeyEvent key) {
+        if (key.getCode() != KeyCode.TAB && !key.isShortcutDown()) {
+            key.consume();
+        }
     }
 
     Region node() {

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodRequests;
 import javafx.scene.input.InputMethodTextRun;
@@ -101,7 +102,11 @@ final class TerminalPane {
             started = true;
             FxThread.later(() -> {
                 widget.start();
-                focus();
+                // A console may connect by itself while the user is typing elsewhere.
+                var scene = node.getScene();
+                if (scene != null && !(scene.getFocusOwner() instanceof TextInputControl)) {
+                    focus();
+                }
             });
         }
     }
