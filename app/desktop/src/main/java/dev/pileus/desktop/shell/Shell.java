@@ -81,16 +81,7 @@ public final class Shell {
         var forever = new Lifetime();
         search.add(new ActionSource(this), forever);
         search.add(new ViewSource(views), forever);
-        // A page's entity is the selection, so that shortcuts and the search act on it.
-        forever.follow(
-                views.page(), page -> page.ifPresent(open -> selection.select(open.subject())));
-        forever.follow(
-                selection.entity(),
-                selected -> {
-                    if (!views.page().get().map(Views.EntityPage::subject).equals(selected)) {
-                        views.closePage();
-                    }
-                });
+        views.follow(selection, forever);
         search.add(new SettingSource(this), forever);
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Tone;
@@ -106,6 +107,20 @@ public final class Views {
                     show(opened.home());
                     opened.tab().set(tab);
                     page.set(Optional.of(opened));
+                });
+    }
+
+    /// Keeps a page's entity selected, so that shortcuts and the search act on it. Any other
+    /// selection closes the page.
+    void follow(Actions.Selection selection, Lifetime lifetime) {
+        lifetime.follow(
+                page, shownPage -> shownPage.ifPresent(open -> selection.select(open.subject())));
+        lifetime.follow(
+                selection.entity(),
+                selected -> {
+                    if (!page.get().map(EntityPage::subject).equals(selected)) {
+                        closePage();
+                    }
                 });
     }
 
