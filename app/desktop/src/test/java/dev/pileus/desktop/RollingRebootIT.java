@@ -41,7 +41,11 @@ class RollingRebootIT {
             cluster.stopDaemon("m3");
             window.awaitImage(
                     "m3 is silent", NOTICED, image -> image.member("m3").orElseThrow().isSilent());
-            window.awaitSaid("Quorum 2 of 3 · survives no failure");
+            window.awaitShown(
+                    "the quorum",
+                    () ->
+                            FxThread.ask(window.node("#quorum")::getAccessibleText)
+                                    .contains("Quorum 2 of 3 · survives no failure"));
             window.awaitSaid("Evacuated · does not answer");
             window.photographInAllLooks("reboot-first-member-silent");
 

@@ -159,8 +159,8 @@ final class TopBarController {
     private void makeRoom() {
         var pills = new StatusPills(messages);
         pills.addElastic(health, shell.health().get());
-        pills.add(quorum, shell.quorum().get());
         pills.add(certificate, shell.certificate().get());
+        pills.add(quorum, shell.quorum().get());
         pills.add(silent, silentPill());
         pills.add(rolling, shell.rolling().get());
         pills.add(mark, shell.mark().get());
