@@ -3,12 +3,14 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
+import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -27,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 /// order of the members beside them.
 record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
-    private static final int MOST_ROWS = 12;
+    private static final double MOST_HEIGHT = 12 * ROW;
+
+    /// The width in pixels that a line of the order has for its text, beside number and role.
+    private static final double TEXT_WIDTH = 175;
 
     Node checks(BooleanProperty acknowledged, Runnable again) {
         var plan = page.plan();
@@ -85,8 +90,8 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         list.setAccessibleText(messages.text("rolling.order"));
         list.getStyleClass().addAll("run-list", "boxed");
         list.getItems().setAll(items);
-        list.setFixedCellSize(ROW);
-        list.setPrefHeight(Math.min(MOST_ROWS, items.size()) * ROW + 12);
+        list.setFixedCellSize(rowHeight(items));
+        list.setPrefHeight(Math.min(MOST_HEIGHT, items.size() * list.getFixedCellSize()) + 12);
         list.setCellFactory(_ -> new Line());
         var content =
                 new VBox(8, Widgets.label(messages.text("rolling.order"), "field-title"), list);
@@ -97,9 +102,23 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         return RollingNodes.styled(content);
     }
 
+    /// Returns the height that the longest line needs when it is wrapped.
+    private double rowHeight(List<PlanOutline.Item> items) {
+        var longest =
+                items.stream()
+                        .map(item -> messages.text(item.text()))
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse("");
+        return Math.max(
+                ROW,
+                new TextRuler(messages.language())
+                                .height(longest, TextRuler.Style.PLAIN, TEXT_WIDTH)
+                        + 10);
+    }
+
     private final class Line extends ListCell<PlanOutline.Item> {
         private final Label number = Widgets.label("", "faint");
-        private final Label text = Widgets.label("", "gate");
+        private final Label text = Widgets.wrapped("", "gate");
         private final Label remark = Widgets.label("", "faint");
         private final HBox line = Widgets.row(8, number, text, Widgets.gap(), remark);
 

@@ -11,6 +11,7 @@ import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -67,6 +68,10 @@ class RollingWizardIT {
         console.click("#wizard-next");
         console.awaitSaid("All 5 hosts are reached");
         window.photographInAllLooks("rolling-wizard-checks");
+        for (var language : List.of(Language.JAPANESE, Language.ENGLISH)) {
+            Desktop.act(() -> console.shell().speak(language));
+            console.assertNothingCut(".dialog-card");
+        }
 
         assertThat(window.isDisabled("#wizard-next")).isTrue();
         Desktop.act(((CheckBox) console.node("#rolling-acknowledge"))::fire);
