@@ -11,6 +11,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
+import javafx.scene.text.Text;
 
 /// Finds the texts of a scene that cannot be read in full: those that end in an ellipsis, and those
 /// that reach beyond the side of a table, a scroll pane, a row of tabs or the window.
@@ -46,13 +47,23 @@ final class CutTexts {
             return Optional.empty();
         }
         var name = "“%s” %s".formatted(label.getText(), label.getStyleClass());
-        if (label.isTextTruncated() && !isExcerpt(label)) {
+        if (isShortened(label) && !isExcerpt(label)) {
             return Optional.of("shortened: " + name);
         }
         var bounds = boundsOf(label);
         return bounds.getMinX() < frame.getMinX() - 1 || bounds.getMaxX() > frame.getMaxX() + 1
                 ? Optional.of("beyond the edge: " + name)
                 : Optional.empty();
+    }
+
+    /// Also compares the drawn text, since JavaFX reports a text that is narrower than the ellipsis
+    /// as truncated.
+    private static boolean isShortened(Labeled label) {
+        return label.isTextTruncated()
+                && label.getChildrenUnmodifiable().stream()
+                        .noneMatch(child ->
+                                child instanceof Text drawn
+                                        && drawn.getText().equals(label.getText()));
     }
 
     private static boolean isExcerpt(Labeled label) {

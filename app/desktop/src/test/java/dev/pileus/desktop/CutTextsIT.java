@@ -22,6 +22,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// No name or heading is cut, in either language, in a small and in a usual window.
 @ExtendWith(Desktop.class)
 class CutTextsIT {
+    private static final List<Entity> PAGES =
+            List.of(
+                    new Entity.Instance("default", "accounting-warehouse-01"),
+                    new Entity.Profile("default", "default"),
+                    new Entity.Project("default"),
+                    new Entity.Network("default", "incusbr0"),
+                    new Entity.StoragePool("local"));
+
     @TempDir private Path settings;
     private final Map<String, List<String>> cut = new LinkedHashMap<>();
 
@@ -42,8 +50,12 @@ class CutTextsIT {
                 Desktop.act(() -> EntitySource.show(entity, shell));
                 check(window, entity.name(), ".root");
             }
+            for (var entity : PAGES) {
+                Desktop.act(() -> shell.views().openPage(entity, ""));
+                checkTabs(window, entity.getClass().getSimpleName(), ".entity-page");
+            }
             Desktop.act(() -> shell.views().show(View.Place.SETTINGS));
-            checkTabs(window, "settings");
+            checkTabs(window, "settings", "#view");
             window.act("member.evacuate", new Entity.Member("node3"));
             check(window, "evacuation", ".dialog-card");
             Desktop.act(shell::closeDialog);
@@ -74,17 +86,18 @@ class CutTextsIT {
         }
     }
 
-    private void checkTabs(LiveConsole window, String name) {
-        window.awaitClickable("#view .tab-pane");
-        var pane = (TabPane) window.node("#view .tab-pane");
+    private void checkTabs(LiveConsole window, String name, String selector) {
+        window.awaitClickable(selector + " .tab-pane");
+        var pane = (TabPane) window.node(selector + " .tab-pane");
         for (var tab : FxThread.ask(() -> List.copyOf(pane.getTabs()))) {
             Desktop.act(() -> pane.getSelectionModel().select(tab));
-            check(window, name + "-" + tab.getId(), "#view");
+            check(window, name + "-" + tab.getId(), selector);
         }
     }
 
     private void check(LiveConsole window, String name, String selector) {
         var texts = window.cutTexts(selector);
+
         if (!texts.isEmpty()) {
             cut.put(name, texts);
         }

@@ -39,7 +39,8 @@ final class ServedSample {
                                         Stream.of(
                                                 "instances_placement_scriptlet",
                                                 "instance_all_projects",
-                                                "network_acl"))
+                                                "network_acl",
+                                                "network_forward"))
                                 .toList(),
                         "environment",
                         Map.of(
@@ -120,6 +121,22 @@ final class ServedSample {
                         List.of(Map.of("name", "debian/13/cloud"))));
         add(answers, "profiles", "default", Map.of("devices", Map.of("root", root)));
         add(answers, "projects", "default", Map.of("config", Map.of("limits.instances", "50")));
+        answers.put(
+                "/networks/incusbr0/forwards",
+                List.of(
+                        Map.of(
+                                "listen_address",
+                                "198.51.100.120",
+                                "ports",
+                                List.of(
+                                        Map.of(
+                                                "protocol",
+                                                "tcp",
+                                                "listen_port",
+                                                "80,443",
+                                                "target_address",
+                                                "192.0.2.110")))));
+        answers.put("/networks/incusbr0/leases", List.of());
         add(answers, "network-acls", "web-from-office", Map.of());
     }
 
