@@ -277,7 +277,8 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
                                         || now.definitions()
                                                 .profile(BLUE, entity.name())
                                                 .isPresent());
-        new FormGestures(window()).open(entity, "yaml");
+        Desktop.act(() -> window().console().shell().views().openPage(entity, "configuration"));
+        window().click("#form-section-yaml");
         await("the text").atMost(TIMEOUT).until(() -> text().contains("description:"));
     }
 

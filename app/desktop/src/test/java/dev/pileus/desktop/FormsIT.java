@@ -181,9 +181,17 @@ class FormsIT {
             window.awaitSaid("while you were editing: limits.processes.");
             assertThat(window.node("#form-save").isDisabled()).isTrue();
             window.click("#form-mine");
+            window.click("#form-section-security");
+            window.choose("#field-security-nesting", "true");
+            window.awaitSaid("One needs a restart.");
+            photograph("choices");
             window.click("#form-section-profiles");
             window.click("#form-profile-remove-small");
-            form.save();
+            form.review();
+            window.awaitSaid("security.nesting only after a restart");
+            window.photographInAllLooks("form-plan-" + product);
+            form.confirm();
+            window.dismissNotices();
             assertThat(client("config show web"))
                     .contains("user.kept", "user.theirs")
                     .doesNotContain("- small");
@@ -215,6 +223,9 @@ class FormsIT {
             form.save();
             window.awaitSaid("256 MiB of 1 GiB");
             photograph("project");
+            window.openTab("quotas");
+            window.awaitSaid("256 MiB of 1 GiB");
+            photograph("quotas");
         }
 
         void editsAPoolAndOneMembersNetwork() {

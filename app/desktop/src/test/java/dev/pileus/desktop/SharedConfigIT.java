@@ -90,6 +90,8 @@ class SharedConfigIT {
     }
 
     private static void undo(LiveConsole window) {
+        // In the editor, the shortcut undoes typing.
+        window.click("#form-section-yaml");
         window.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
         window.click("#plan-run");
     }

@@ -36,6 +36,7 @@ final class FormPane {
     private final VBox buttons = new VBox(2);
     private Optional<KeyRows> rows = Optional.empty();
     private Lifetime content;
+    private String shownSection = "";
 
     FormPane(
             FormEditor editor,
@@ -64,12 +65,11 @@ final class FormPane {
         lifetime.follow(editor.place(), place -> show(place.focus()));
         var described =
                 editor.form()
-                        .map(ConfigForm::metadata)
+                        .map(_ -> sections())
                         .subscribe((_, _) -> {
                             listSections();
-                            if (rows.isPresent()) {
-                                var focused = rows.get().focused();
-                                show(focused.isEmpty() ? place().focus() : focused);
+                            if (!section().equals(shownSection)) {
+                                show("");
                             }
                         });
         lifetime.atEnd(described::unsubscribe);
@@ -126,6 +126,7 @@ final class FormPane {
         content.close();
         content = lifetime.child();
         rows = Optional.empty();
+        shownSection = section();
         var text = place().search();
         if (!search.getText().equals(text)) {
             search.setText(text);

@@ -2,6 +2,7 @@ package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.forms.internal.ConfigForm;
+import dev.pileus.model.forms.internal.FormKey;
 import dev.pileus.model.forms.internal.ProjectQuota;
 import dev.pileus.model.resource.internal.SharedConfig.Field;
 import dev.pileus.model.text.Messages;
@@ -28,6 +29,7 @@ final class KeyRow {
 
     private final FormEditor editor;
     private final Field field;
+    private final FormKey key;
     private final Messages messages;
     private final ValueInput input;
     private final Label origin = Widgets.uncut("", "form-note");
@@ -42,7 +44,7 @@ final class KeyRow {
         this.messages = messages;
         var form = editor.form().getValue();
         var row = form.row(field);
-        var key = row.key();
+        key = row.key();
         var id = "field-" + key.name().replace('.', '-');
         input = new ValueInput(id, key, row.value(), messages, this::set);
         if (input.node() instanceof TextField line) {
@@ -81,6 +83,11 @@ final class KeyRow {
 
     Node node() {
         return node;
+    }
+
+    /// Returns whether the key's description has changed, as it does when the metadata arrives.
+    boolean isOutdated(ConfigForm form) {
+        return !form.row(field).key().equals(key);
     }
 
     Control input() {

@@ -74,7 +74,7 @@ final class KeyRows {
     }
 
     /// Returns the key whose input has the focus; otherwise empty.
-    String focused() {
+    private String focused() {
         return rows.entrySet().stream()
                 .filter(row -> row.getValue().input().isFocused())
                 .map(row -> row.getKey().key())
@@ -97,11 +97,19 @@ final class KeyRows {
                 list.getChildren().add(row.node());
             }
         }
+        rows.replaceAll((field, row) ->
+                row.isOutdated(form) && !row.node().isFocusWithin() ? rebuilt(field, row) : row);
         rows.values().forEach(row -> row.show(form));
         more.setText(messages.text("forms.more", wanted.size() - rows.size()));
         Widgets.show(more, wanted.size() > rows.size());
         Widgets.show(none, wanted.isEmpty());
         Widgets.show(memberChoice, wanted.stream().anyMatch(field -> !field.member().isEmpty()));
+    }
+
+    private KeyRow rebuilt(Field field, KeyRow outdated) {
+        var row = new KeyRow(editor, field, messages);
+        list.getChildren().set(list.getChildren().indexOf(outdated.node()), row.node());
+        return row;
     }
 
     private boolean isOfOtherMember(Field field) {
