@@ -245,6 +245,11 @@ class FormsIT {
             window.type("#field-bridge-external_interfaces", "absent0");
             photograph("network");
             form.review();
+            if (cluster instanceof PileusCluster) {
+                isToldOfAPartialSave();
+                return;
+            }
+
             form.confirm();
             assertThat(client("network show formbr0 --target m2")).contains("absent0", "1400");
             assertThat(client("network show formbr0 --target m1")).doesNotContain("absent0");
@@ -257,6 +262,19 @@ class FormsIT {
                                     .matches("(?s).*(absent0|1400).*"));
             window.awaitNotice();
             window.dismissNotices();
+        }
+
+        /// Our engine refuses an interface that the member lacks.
+        private void isToldOfAPartialSave() {
+            window.click("#plan-run");
+            window.awaitNotice("saving stopped at m2");
+            window.awaitSaid("1 change.");
+            window.dismissNotices();
+            window.click("#form-discard");
+            window.type("#field-bgp-ipv4-nexthop", "192.0.2.1");
+            form.save();
+            assertThat(client("network show formbr0 --target m2")).contains("192.0.2.1", "1400");
+            assertThat(client("network show formbr0 --target m1")).doesNotContain("192.0.2.1");
         }
 
         void losesTheConnection() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.edits.internal;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
@@ -41,7 +42,21 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         if (members().isEmpty() || clusterWide().findAny().isPresent()) {
             kind.update(server, subject, kind.fromFields(fields.with(changes)), present.etag());
         }
-        members().forEach(member -> MemberKeys.write(server, subject, member, changes));
+        members().forEach(member -> writeAt(member, server));
+    }
+
+    /// Writes a member's keys; a failure says so if an earlier request has been saved.
+    private void writeAt(String member, ServerApi server) {
+        try {
+            MemberKeys.write(server, subject, member, changes);
+        } catch (ClientException | StepPlan.FailedException failure) {
+            if (clusterWide().findAny().isEmpty() && member.equals(members().getFirst())) {
+                throw failure;
+            }
+            throw new StepPlan.FailedException(
+                    Phrase.of("forms.plan.partly", subject.name(), member),
+                    StepPlan.FailedException.wordsOf(failure));
+        }
     }
 
     private Stream<FieldChange> clusterWide() {
