@@ -24,10 +24,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.collections.ListChangeListener;
+import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
@@ -92,7 +94,12 @@ final class EntityTable<T> {
         });
         view.setContextMenu(new ContextMenu());
         // Uses an event filter, because the context menu must be filled before the table shows it.
-        view.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> offerActions());
+        view.addEventFilter(
+                ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+                event -> {
+                    selectTarget(event);
+                    offerActions();
+                });
         view.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         view.getSelectionModel()
                 .getSelectedItems()
@@ -236,6 +243,16 @@ final class EntityTable<T> {
     private void choose() {
         if (!arranging) {
             selected().ifPresentOrElse(shell.selection()::select, shell.selection()::clear);
+        }
+    }
+
+    /// Selects the row under the pointer, since the request for a menu can precede its click.
+    private void selectTarget(ContextMenuEvent event) {
+        var node = event.getTarget() instanceof Node target ? target : null;
+        for (; node != null; node = node.getParent()) {
+            if (node instanceof TableRow<?> row && !row.isEmpty() && !row.isSelected()) {
+                view.getSelectionModel().clearAndSelect(row.getIndex());
+            }
         }
     }
 
