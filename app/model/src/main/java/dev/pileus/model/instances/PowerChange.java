@@ -6,6 +6,9 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.instances.internal.StartLog;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -152,7 +155,11 @@ public record PowerChange(
             var action = power == Power.RESTART && !isUp(server) ? Power.START : power;
             var change = new InstanceStateChange(action.word(), SECONDS_TO_STOP, force, false);
             var accepted = server.instances().change(instance.project(), instance.name(), change);
-            OperationWaiter.finish(server, accepted, TIMEOUT);
+            try {
+                OperationWaiter.finish(server, accepted, TIMEOUT);
+            } catch (FailedException failure) {
+                throw StartLog.explain(failure, server, instance);
+            }
         }
 
         /// Returns whether the instance is up. An earlier restart may have stopped it without
