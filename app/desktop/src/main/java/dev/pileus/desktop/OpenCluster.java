@@ -16,6 +16,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.copies.internal.CopyActions;
 import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
+import dev.pileus.desktop.devices.internal.DeviceForms;
 import dev.pileus.desktop.figures.FigureTabs;
 import dev.pileus.desktop.formation.FormationActions;
 import dev.pileus.desktop.forms.internal.ConfigForms;
@@ -28,6 +29,7 @@ import dev.pileus.desktop.history.RecentChanges;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
+import dev.pileus.desktop.instances.InstanceTabs;
 import dev.pileus.desktop.instances.InstanceWindow;
 import dev.pileus.desktop.instances.SnapshotTab;
 import dev.pileus.desktop.iso.internal.IsoActions;
@@ -128,7 +130,9 @@ final class OpenCluster implements AutoCloseable {
                         new ClusterMapActions(shell, shown, maintenance, changes, joins));
         var memberTabs = new MemberTabs(context);
         memberTabs.addInstances(inspector);
-        new FormTabs(context, new ConfigForms(context)).addTo(inspector);
+        var forms = new ConfigForms(context);
+        forms.addPart(new DeviceForms(context)::list);
+        new FormTabs(context, forms).addTo(inspector);
         new ConfigTabs(context).addTo(inspector, lifetime);
         memberTabs.addState(inspector);
         new SnapshotTab(context, live).addTo(inspector);
@@ -172,8 +176,7 @@ final class OpenCluster implements AutoCloseable {
                 .offer();
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
-        var instanceWindow = new InstanceWindow(context);
-        instanceWindow.offer();
+        new InstanceWindow(context).offer();
         var catalogs =
                 new ImageCatalogs(
                         tasks,
@@ -184,7 +187,7 @@ final class OpenCluster implements AutoCloseable {
         new InstanceActions(context, catalogs).offer();
         new CopyActions(context, catalogs).offer();
         new IsoActions(context).offer();
-        instanceWindow.offerLog();
+        new InstanceTabs(context, inspector).offer();
         new DefinitionTabs(context, history).addTo(inspector);
         new AclActions(context).offer();
         new NetworkPageTabs(context).addTo(inspector);

@@ -91,9 +91,9 @@ class InstanceWindowIT {
 
         var tabs = ((TabPane) find(other, "#instance-tabs")).getTabs();
         Desktop.act(() -> Event.fireEvent(tabs.get(1), new Event(Tab.TAB_CLOSE_REQUEST_EVENT)));
-        assertThat(FxThread.ask(tabs::size)).isEqualTo(4);
-        press(other, "#unfinished-leave");
         assertThat(FxThread.ask(tabs::size)).isEqualTo(3);
+        press(other, "#unfinished-leave");
+        assertThat(FxThread.ask(tabs::size)).isEqualTo(2);
 
         window.act("instance.terminal", ENTITY);
         var terminal = ShownTerminal.in(other);
@@ -116,7 +116,7 @@ class InstanceWindowIT {
                 .until(() ->
                         find(other, "#terminal-retry") != null
                                 && text(other, "#files-said").contains("/1.0/instances/web/files")
-                                && text(other, "#instance-log")
+                                && text(window.scene(), "#instance-log")
                                         .contains("/1.0/instances/web/console"));
         Desktop.photograph(other, "instance-terminal-failed-" + cluster.getClass().getSimpleName());
 
@@ -203,20 +203,21 @@ class InstanceWindowIT {
         await("logs")
                 .atMost(TIMEOUT)
                 .until(() ->
-                        find(other, "#instance-logs") instanceof ComboBox<?> logs
+                        find(window.scene(), "#instance-logs") instanceof ComboBox<?> logs
                                 && logs.getItems().contains(LOG));
         Desktop.act(() -> {
-            var logs = (ComboBox<?>) find(other, "#instance-logs");
+            var logs = (ComboBox<?>) find(window.scene(), "#instance-logs");
             logs.getSelectionModel().select(logs.getItems().indexOf(LOG));
         });
         await("what it says")
                 .atMost(TIMEOUT)
                 .until(() ->
                         FxThread.ask(() ->
-                                        ((TextInputControl) find(other, "#instance-log")).getText())
+                                        ((TextInputControl) find(window.scene(), "#instance-log"))
+                                                .getText())
                                 .strip()
                                 .equals(log(cluster)));
-        Desktop.photograph(other, "instance-log-" + product);
+        window.photograph("instance-log-" + product);
     }
 
     /// As the stock client prints it.

@@ -8,6 +8,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,6 +26,7 @@ final class ActionButtons {
     private final MenuButton menu;
     private final Label note;
     private List<Offer> shown = List.of();
+    private Predicate<Action> menuOnly = _ -> false;
 
     /// Creates the inspector's action buttons, hidden until an entity has actions.
     ///
@@ -40,6 +42,11 @@ final class ActionButtons {
 
     /// An action and the reason why it is disabled, which is empty if it is enabled.
     private record Offer(Action action, String hindrance) {}
+
+    /// Gives no button to some actions, which stay in the menu.
+    void keepInMenu(Predicate<Action> which) {
+        menuOnly = which;
+    }
 
     void offer(Subject entity) {
         var offered =
@@ -64,8 +71,9 @@ final class ActionButtons {
         place.getParent().setManaged(!offered.isEmpty());
         menu.getItems().setAll(ActionMenu.items(all, entity, messages));
         // The first destructive action is the last button of the row.
-        long harmless = all.stream().takeWhile(action -> !action.danger()).count();
-        var first = offered.stream().limit(Math.min(BUTTONS, harmless + 1)).toList();
+        var eligible = offered.stream().filter(one -> !menuOnly.test(one.action())).toList();
+        long harmless = eligible.stream().takeWhile(one -> !one.action().danger()).count();
+        var first = eligible.stream().limit(Math.min(BUTTONS, harmless + 1)).toList();
         place.getChildren().setAll(first.stream().map(one -> button(one, entity)).toList());
         var reasons =
                 first.stream()

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.content.PlainPage;
@@ -38,7 +39,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 /// so that the others neither poll nor hold a connection.
 final class EntityPageView {
     /// The IDs of the tabs that come first.
-    private static final List<String> LEADING = List.of(DetailTab.OVERVIEW, "configuration");
+    private static final List<String> LEADING =
+            List.of(DetailTab.OVERVIEW, "configuration", "snapshots", "console");
 
     private final Shell shell;
     private final Subject subject;
@@ -119,6 +121,9 @@ final class EntityPageView {
         offers.setMinWidth(Region.USE_PREF_SIZE);
         var note = Widgets.uncut("", "quiet-text");
         var actions = new ActionButtons(shell.actions(), messages, buttons, more, note);
+        // The tabs already lead there.
+        actions.keepInMenu(action ->
+                action.section() == Action.Section.OPEN || action.id().equals("form.edit"));
         lifetime.follow(
                 image,
                 now ->

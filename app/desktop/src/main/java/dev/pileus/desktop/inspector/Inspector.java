@@ -1,13 +1,16 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.api.Instance;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.Views;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
@@ -75,6 +78,11 @@ public final class Inspector implements Content {
             }
             default -> Optional.empty();
         };
+    }
+
+    /// Returns the properties that the inspector shows of an instance.
+    public static List<Fact> facts(Instance instance, ClusterImage image) {
+        return InstanceController.summary(instance, image).facts();
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
@@ -40,10 +39,9 @@ import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// A separate window with tabs for the terminals, files and logs of instances. Closes when the
-/// connection ends.
+/// A separate window with tabs for the terminals and files of instances. Closes when the connection
+/// ends.
 public final class InstanceWindow {
 
     private final ClusterContext context;
@@ -62,14 +60,12 @@ public final class InstanceWindow {
 
     private enum Page {
         TERMINAL,
-        FILES,
-        LOG;
+        FILES;
 
         private Right right() {
             return switch (this) {
                 case TERMINAL -> Right.EXEC;
                 case FILES -> Right.FILES;
-                case LOG -> Right.NONE;
             };
         }
 
@@ -82,13 +78,6 @@ public final class InstanceWindow {
     public void offer() {
         add(Page.TERMINAL, MaterialDesignC.CONSOLE, this::isRunning);
         add(Page.FILES, MaterialDesignF.FOLDER_OUTLINE, entity -> instance(entity).isPresent());
-    }
-
-    /// Registers the action that shows an instance's log. It is separate so that it can be
-    /// registered after the power actions: only the first actions get buttons in the inspector,
-    /// where Stop is more useful.
-    public void offerLog() {
-        add(Page.LOG, MaterialDesignT.TEXT_BOX_OUTLINE, entity -> instance(entity).isPresent());
     }
 
     private void add(Page page, Ikon icon, Predicate<Subject> offered) {
@@ -169,7 +158,7 @@ public final class InstanceWindow {
         var title = messages.text("instances.tab." + page.word(), instance.title());
         var tab = new Tab(place.number() > 1 ? title + " " + place.number() : title);
         tab.setUserData(place);
-        fill(tab, place, messages, shown);
+        fill(tab, place, shown);
         tab.setOnClosed(_ -> {
             shown.close();
             if (tabs.getTabs().isEmpty()) {
@@ -180,30 +169,11 @@ public final class InstanceWindow {
         tabs.getSelectionModel().select(tab);
     }
 
-    private void fill(Tab tab, Place place, Messages messages, Lifetime shown) {
-        var instance = place.instance();
-        var instances = context.server().instances();
+    private void fill(Tab tab, Place place, Lifetime shown) {
         switch (place.page()) {
             case TERMINAL -> showTerminal(tab, place, shown);
             case FILES -> {
-                var files =
-                        new FilesPane(
-                                instances.files(instance.project(), instance.name()),
-                                () -> disks(instance),
-                                context.tasks(),
-                                messages,
-                                shown,
-                                context.lifetime(),
-                                context::report,
-                                new FileQuestion.Guards(
-                                        context.plans()::refuseIfReadOnly,
-                                        context.plans()::productionQuestion));
-                context.shell()
-                        .unfinished()
-                        .add(
-                                Phrase.of("instances.files.unfinished", instance.title()),
-                                files::isBusy,
-                                context.lifetime());
+                var files = InstanceFilePanes.open(context, place.instance(), shown);
                 tab.setContent(files.node());
                 tab.setOnCloseRequest(request -> {
                     if (!files.canClose()) {
@@ -211,21 +181,7 @@ public final class InstanceWindow {
                     }
                 });
             }
-            case LOG ->
-                    tab.setContent(
-                            new LogPane(instances, instance, context.tasks(), messages, shown)
-                                    .node());
         }
-    }
-
-    /// Returns the paths at which an instance's disks other than the root disk are mounted.
-    private List<String> disks(InstanceKey instance) {
-        return context.image().instance(instance).stream()
-                .flatMap(found -> found.expandedDevices().values().stream())
-                .filter(device -> "disk".equals(device.get("type")))
-                .map(device -> device.getOrDefault("path", "/"))
-                .filter(path -> !path.equals("/"))
-                .toList();
     }
 
     private void show() {
@@ -334,9 +290,10 @@ public final class InstanceWindow {
                 new TerminalTab(
                         context,
                         place.instance(),
-                        tab,
+                        tab.selectedProperty(),
                         shown,
                         () -> tab.setUserData(place.ended()));
+        tab.setContent(terminal.node());
         var loss = Phrase.of("instances.terminal.unfinished", place.instance().title());
         context.shell().unfinished().add(loss, terminal::isOpen, shown);
         terminals.add(loss, terminal::isOpen, shown);

@@ -5,10 +5,14 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.instances.internal.StartLog;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Tone;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -27,6 +31,7 @@ final class LogPane {
     private final Lifetime shown;
     private final ComboBox<String> logs = new ComboBox<>();
     private final TextArea text = new TextArea();
+    private final Label errors = Widgets.paragraph("", "verdict", Tone.DANGER.styleClass());
     private Lifetime reading;
 
     LogPane(
@@ -44,14 +49,20 @@ final class LogPane {
         logs.setId("instance-logs");
         logs.getItems().setAll(messages.text("instances.log.console"));
         logs.getSelectionModel().selectFirst();
-        logs.setOnAction(_ -> read());
+        logs.valueProperty().subscribe((_, _) -> read());
+        errors.setId("instance-log-errors");
+        text.setWrapText(true);
         text.setId("instance-log");
         text.setEditable(false);
+        text.setAccessibleText(messages.text("instances.tab.log", instance.title()));
         text.getStyleClass().add("mono");
         VBox.setVgrow(text, Priority.ALWAYS);
     }
 
-    Node node() {
+    /// Builds the pane.
+    ///
+    /// @param first the log to show instead of the console, if it exists
+    Node node(Optional<String> first) {
         var refresh =
                 Widgets.button(
                         "instance-log-refresh",
@@ -61,20 +72,24 @@ final class LogPane {
                 "list logs",
                 shown,
                 () -> instances.logs(instance.project(), instance.name()),
-                logs.getItems()::addAll,
+                names -> {
+                    logs.getItems().addAll(names);
+                    first.filter(names::contains).ifPresent(logs::setValue);
+                },
                 _ -> {
                     // Ignores a failure to list the log files: the console log is readable without
                     // that list.
                 });
         read();
-        var page = new VBox(8, new HBox(8, logs, refresh), text);
+        var page = new VBox(8, new HBox(8, logs, refresh), errors, text);
         page.getStyleClass().add("instance-page");
         return page;
     }
 
     private void read() {
-        boolean isConsole = logs.getSelectionModel().getSelectedIndex() <= 0;
         var name = logs.getValue();
+        boolean isConsole = name.equals(logs.getItems().getFirst());
+        Widgets.show(errors, false);
         reading.close();
         reading = shown.child();
         tasks.start(
@@ -91,6 +106,9 @@ final class LogPane {
                                     ? messages.text(none)
                                     : said.substring(Math.max(0, said.length() - LONGEST)));
                     text.end();
+                    var lines = StartLog.errors(text.getText());
+                    errors.setText(messages.text("page.log.errors", lines));
+                    Widgets.show(errors, !lines.isEmpty());
                 },
                 failure -> text.setText(messages.text(ErrorTexts.details(failure))));
     }

@@ -13,10 +13,10 @@ import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tab;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -32,7 +32,7 @@ final class TerminalTab {
 
     private final ClusterContext context;
     private final InstanceKey instance;
-    private final Tab tab;
+    private final ObservableValue<Boolean> visible;
     private final Lifetime shown;
     private final Runnable ended;
     private final StackPane node = new StackPane();
@@ -43,13 +43,20 @@ final class TerminalTab {
     /// @param shown the lifetime of the tab; its end closes the shell session
     /// @param ended is run when the shell has exited
     TerminalTab(
-            ClusterContext context, InstanceKey instance, Tab tab, Lifetime shown, Runnable ended) {
+            ClusterContext context,
+            InstanceKey instance,
+            ObservableValue<Boolean> visible,
+            Lifetime shown,
+            Runnable ended) {
         this.context = context;
         this.instance = instance;
-        this.tab = tab;
+        this.visible = visible;
         this.shown = shown;
         this.ended = ended;
-        tab.setContent(node);
+    }
+
+    StackPane node() {
+        return node;
     }
 
     /// Returns whether the tab's shell session is still open.
@@ -86,7 +93,7 @@ final class TerminalTab {
         var terminal = new TerminalPane(started, context.shell().look(), shown, this::showEnd);
         node.getChildren().setAll(terminal.node());
         shown.follow(
-                tab.selectedProperty(),
+                visible,
                 selected -> {
                     if (selected) {
                         FxThread.later(terminal::focus);

@@ -65,8 +65,7 @@ public final class ClusterMapActions implements MapActions {
 
     @Override
     public void inspect(InstanceKey instance) {
-        select(instance);
-        shell.inspectorOpen().set(true);
+        shell.views().openPage(new Entity.Instance(instance.project(), instance.name()), "");
     }
 
     @Override

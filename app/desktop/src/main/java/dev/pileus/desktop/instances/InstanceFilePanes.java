@@ -1,0 +1,52 @@
+package dev.pileus.desktop.instances;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+
+/// Connects a [FilesPane] to an instance, for its page and for the separate window.
+final class InstanceFilePanes {
+    private InstanceFilePanes() {}
+
+    static FilesPane open(ClusterContext context, InstanceKey instance, Lifetime shown) {
+        var files =
+                new FilesPane(
+                        context.server().instances().files(instance.project(), instance.name()),
+                        () -> disks(context.image(), instance),
+                        context.tasks(),
+                        context.shell().messages().get(),
+                        shown,
+                        context.lifetime(),
+                        context::report,
+                        new FileQuestion.Guards(
+                                context.plans()::refuseIfReadOnly,
+                                context.plans()::productionQuestion));
+        var reported = context.lifetime().child();
+        context.shell()
+                .unfinished()
+                .add(
+                        Phrase.of("instances.files.unfinished", instance.title()),
+                        files::isBusy,
+                        reported);
+        shown.atEnd(() -> {
+            // A transfer outlives its pane.
+            if (!files.isBusy()) {
+                reported.close();
+            }
+        });
+        return files;
+    }
+
+    /// Returns the paths at which an instance's disks other than the root disk are mounted.
+    private static List<String> disks(ClusterImage image, InstanceKey instance) {
+        return image.instance(instance).stream()
+                .flatMap(found -> found.expandedDevices().values().stream())
+                .filter(device -> "disk".equals(device.get("type")))
+                .map(device -> device.getOrDefault("path", "/"))
+                .filter(path -> !path.equals("/"))
+                .toList();
+    }
+}
