@@ -14,7 +14,7 @@ import javafx.scene.control.TabPane;
 import javafx.scene.input.InputMethodEvent;
 import org.awaitility.Awaitility;
 
-/// The terminal in the selected tab of an instance's window.
+/// The terminal in the selected tab of an instance's window or page.
 record ShownTerminal(Node canvas) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern SIZE = Pattern.compile("size \\d+ \\d+\\.");
@@ -39,7 +39,7 @@ record ShownTerminal(Node canvas) {
                                         .getSelectedItem()
                                         .getContent()
                                         .lookup("#terminal-canvas"))
-                        : Optional.empty());
+                        : Optional.ofNullable(window.lookup("#terminal-canvas")));
     }
 
     /// Waits until the text on the screen is as wanted.
