@@ -16,6 +16,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ProgressBar;
+import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -40,6 +41,8 @@ final class ActivityController {
 
     @FXML
     void initialize() {
+        summary.setTooltip(new Tooltip());
+        summary.getTooltip().textProperty().bind(summary.textProperty());
         list.setCellFactory(_ -> new ActivityCell(activity, shell, messages));
         list.setFocusTraversable(false);
         lifetime.follow(activity.plans(), this::refresh);
