@@ -19,7 +19,7 @@ import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.images.internal.LocalImages;
 import dev.pileus.model.images.internal.RemoteCatalog;
 import dev.pileus.model.instances.InstanceCreation;
-import dev.pileus.model.instances.internal.InstanceNames;
+import dev.pileus.model.instances.internal.InstanceNameRule;
 import dev.pileus.model.placement.CreationTexts;
 import dev.pileus.model.plan.SinglePlacement;
 import dev.pileus.model.plan.StockCommands;
@@ -187,7 +187,7 @@ final class InstanceWorkflow extends FormWorkflow {
     }
 
     private Note nameNote() {
-        return InstanceNames.problem(cluster, project.get(), name.get().strip())
+        return InstanceNameRule.problem(cluster, project.get(), name.get().strip())
                 .map(text -> new Note(Tone.DANGER, text))
                 .orElse(Note.NONE);
     }

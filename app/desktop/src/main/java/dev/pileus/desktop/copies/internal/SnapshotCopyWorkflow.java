@@ -7,7 +7,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.copies.internal.SnapshotCopy;
-import dev.pileus.model.instances.internal.InstanceNames;
+import dev.pileus.model.instances.internal.InstanceNameRule;
 import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -84,7 +84,7 @@ final class SnapshotCopyWorkflow extends FormWorkflow {
     }
 
     private Note nameNote() {
-        return InstanceNames.problem(cluster, original.project(), name.get().strip())
+        return InstanceNameRule.problem(cluster, original.project(), name.get().strip())
                 .map(text -> new Note(Tone.DANGER, text))
                 .orElse(Note.NONE);
     }

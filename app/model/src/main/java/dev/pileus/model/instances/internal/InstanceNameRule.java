@@ -7,8 +7,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
 /// Checks the name of a new instance while it is typed.
-public final class InstanceNames {
-    private InstanceNames() {}
+public final class InstanceNameRule {
+    private InstanceNameRule() {}
 
     /// Returns why a name cannot be used; empty if it can, or if nothing has been typed.
     public static Optional<Phrase> problem(ClusterImage cluster, String project, String name) {
