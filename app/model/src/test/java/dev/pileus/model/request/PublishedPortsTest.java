@@ -271,6 +271,22 @@ class PublishedPortsTest {
         }
     }
 
+    @Test
+    void aSurveyIsOutdatedOnceATargetStops() throws Exception {
+        try (var script = script();
+                var client = script.client()) {
+            var image = image(client);
+            var network = image.definitions().network("default", "ovn0").orElseThrow();
+            var outdatedBy = NetworkSurvey.read(client, network, image).outdatedBy();
+
+            changeWeb(web -> web.put("description", "shop"));
+            assertThat(outdatedBy.test(image(client))).isFalse();
+            changeWeb(web -> web.put("status", "Stopped").put("status_code", 102));
+            assertThat(outdatedBy.test(image(client))).isTrue();
+            assertThat(outdatedBy.test(ClusterImage.nothing())).isTrue();
+        }
+    }
+
     private void changeWeb(Consumer<ObjectNode> change) {
         recorded.instances()
                 .replaceAll(one ->

@@ -14,21 +14,24 @@ import dev.pileus.model.store.internal.Observations;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javafx.animation.PauseTransition;
 import javafx.util.Duration;
 
 /// Keeps a [NetworkSheet] current. It surveys the network after each pause, and at once when its
-/// keys, its items, an ACL or the connection change.
+/// keys, its items, the target of a port, an ACL or the connection change.
 final class NetworkPolling {
     private final ClusterContext context;
     private final Subject subject;
     private final Lifetime shown;
     private final PauseTransition pause = new PauseTransition(Duration.seconds(5));
     private final LatestTask<Input, Result> surveys;
+    private Predicate<ClusterImage> outdatedBy = _ -> false;
 
     private record Input(Network network, ClusterImage image) {}
 
-    private record Result(NetworkSheet sheet, long pauseMillis) {}
+    private record Result(
+            NetworkSheet sheet, long pauseMillis, Predicate<ClusterImage> outdatedBy) {}
 
     NetworkPolling(
             ClusterContext context,
@@ -48,12 +51,17 @@ final class NetworkPolling {
                             var survey =
                                     NetworkSurvey.read(
                                             context.server(), input.network(), input.image());
-                            return new Result(sheet.apply(survey), survey.pause().toMillis());
+                            return new Result(
+                                    sheet.apply(survey),
+                                    survey.pause().toMillis(),
+                                    survey.outdatedBy());
                         },
                         result -> {
                             show.accept(result.sheet());
                             pause.setDuration(Duration.millis((double) result.pauseMillis()));
                             pause.playFromStart();
+                            outdatedBy = result.outdatedBy();
+                            surveyIfOutdated(context.image());
                         },
                         failure -> {
                             show.accept(
@@ -70,6 +78,13 @@ final class NetworkPolling {
         pause.setOnFinished(_ -> survey());
         shown.atEnd(pause::stop);
         shown.follow(context.cluster().image().map(this::causes), _ -> survey());
+        shown.follow(context.cluster().image(), this::surveyIfOutdated);
+    }
+
+    private void surveyIfOutdated(ClusterImage image) {
+        if (outdatedBy.test(image)) {
+            survey();
+        }
     }
 
     private List<Object> causes(ClusterImage image) {
@@ -81,6 +96,7 @@ final class NetworkPolling {
 
     private void survey() {
         pause.stop();
+        outdatedBy = _ -> false;
         var image = context.image();
         ResourceKinds.NETWORK
                 .find(subject, image)

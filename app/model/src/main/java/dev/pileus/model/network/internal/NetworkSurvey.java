@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -114,16 +115,7 @@ public record NetworkSurvey(
     /// Returns the instances to ask: the targets of ports, and the others if all fit the limit.
     private static Stream<InstanceKey> guests(
             AddressBook book, Network network, ClusterImage image) {
-        var targets =
-                PortRoute.on(network, image).stream()
-                        .flatMap(route ->
-                                route.targets().stream()
-                                        .flatMap(one ->
-                                                book
-                                                        .holder(
-                                                                one.address(),
-                                                                route.owner().member())
-                                                        .stream()));
+        var targets = targets(book, network, image);
         var up = book.nics().stream().filter(nic -> nic.instance().isUp()).toList();
         return Stream.concat(targets, up.size() <= MOST_GUESTS ? up.stream() : Stream.empty())
                 .map(AttachedNic::instance)
@@ -135,6 +127,40 @@ public record NetworkSurvey(
                 .map(InstanceKey::of)
                 .distinct()
                 .limit(MOST_GUESTS);
+    }
+
+    private static Stream<AttachedNic> targets(
+            AddressBook book, Network network, ClusterImage image) {
+        return PortRoute.on(network, image).stream()
+                .flatMap(route ->
+                        route.targets().stream()
+                                .flatMap(one ->
+                                        book
+                                                .holder(one.address(), route.owner().member())
+                                                .stream()));
+    }
+
+    /// Returns a test for whether the target of a port has changed in a later image. The test costs
+    /// a few lookups per target.
+    public Predicate<ClusterImage> outdatedBy() {
+        var targets =
+                targets(book, network, image)
+                        .map(nic -> InstanceKey.of(nic.instance()))
+                        .distinct()
+                        .toList();
+        return later ->
+                targets.stream()
+                        .anyMatch(key -> !condition(key, later).equals(condition(key, image)));
+    }
+
+    private static Optional<List<Object>> condition(InstanceKey key, ClusterImage image) {
+        return image.instance(key)
+                .map(one ->
+                        List.of(
+                                one.statusCode(),
+                                one.location(),
+                                one.expandedDevices(),
+                                image.member(one.location()).map(MemberImage::isSilent)));
     }
 
     private static JsonNode state(ServerApi server, List<String> path, String project) {
