@@ -20,13 +20,11 @@ import javafx.util.Duration;
 
 /// Types into the guest: the keys of the focused picture, and pasted texts.
 final class ScreenKeyboard implements ScreenKeys.Target {
-    /// A guest's keyboard buffers only a few keys, and drops the rest.
-    private static final Duration PASTE_INTERVAL = Duration.millis(30);
 
     private final GuestInput input;
     private final ScreenToolbar toolbar;
     private final Deque<Keystroke> pasted = new ArrayDeque<>();
-    private final PauseTransition pause = new PauseTransition(PASTE_INTERVAL);
+    private final PauseTransition pause = new PauseTransition();
 
     ScreenKeyboard(GuestInput input, ScreenToolbar toolbar) {
         this.input = input;
@@ -98,7 +96,9 @@ final class ScreenKeyboard implements ScreenKeys.Target {
 
     private void pasteNext() {
         if (isPasting()) {
-            input.type(pasted.remove());
+            var stroke = pasted.remove();
+            input.type(stroke);
+            pause.setDuration(Duration.millis((double) stroke.pause().toMillis()));
             pause.playFromStart();
         }
         toolbar.showPasting(isPasting());

@@ -1,5 +1,6 @@
 package dev.pileus.model.spice.internal;
 
+import java.time.Duration;
 import java.util.Set;
 
 /// One key, pressed and released while exactly these modifiers are down; all are [ScanCodes].
@@ -13,5 +14,11 @@ public record Keystroke(int key, Set<Integer> modifiers) {
 
     public static Keystroke of(int key, Integer... modifiers) {
         return new Keystroke(key, Set.of(modifiers));
+    }
+
+    /// Returns how long to wait before the next keystroke of a text. A PS/2 keyboard buffers 16
+    /// bytes and drops the rest; the key and each modifier take three or more.
+    public Duration pause() {
+        return Duration.ofMillis(40).multipliedBy(1L + modifiers.size());
     }
 }

@@ -19,6 +19,13 @@ class TypedTextTest {
     }
 
     @Test
+    void waitsTwiceAsLongAfterAShiftedKey() {
+        var keys = (TypedText.Keys) TypedText.of("[{", GuestLayout.US);
+
+        assertThat(keys.strokes()).map(key -> key.pause().toMillis()).containsExactly(40L, 80L);
+    }
+
+    @Test
     void usesAltGraphAndDeadKeys() {
         assertThat(TypedText.of("z@^È", GuestLayout.GERMAN))
                 .isEqualTo(
