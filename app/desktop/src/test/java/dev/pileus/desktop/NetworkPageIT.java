@@ -78,6 +78,7 @@ class NetworkPageIT {
     }
 
     private void publish(LiveConsole window) {
+        assertThat(window.shows(".entity-page #do-networks-publish.accent")).isTrue();
         window.robot().clickOn("Publish a port…");
         window.type("#publish-address", "192.0.2.130");
         window.type("#publish-port", "http");

@@ -44,6 +44,8 @@ public record Action(
     public enum Section {
         OPEN,
         POWER,
+        /// Holds the main job of an entity, whose button has the accent colour.
+        MAIN,
         CHANGE,
         DESTROY,
         /// Marks an action that appears in no menu and is found only by the search.

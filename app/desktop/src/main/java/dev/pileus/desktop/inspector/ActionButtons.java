@@ -91,6 +91,8 @@ final class ActionButtons {
         button.setId("do-" + action.id().replace('.', '-'));
         if (action.danger()) {
             button.getStyleClass().add("dangerous");
+        } else if (action.section() == Action.Section.MAIN) {
+            button.getStyleClass().add("accent");
         }
         Widgets.stretch(button);
         button.setDisable(!offer.hindrance().isEmpty());

@@ -65,9 +65,11 @@ final class NetworkActions {
                                 NetworkPeerWorkflow::new));
         context.offer(
                 onNetwork(
-                        "networks.publish",
-                        ForwardKind.INSTANCE,
-                        survey -> ask(done -> new PublishPortWorkflow(context, survey, done))));
+                                "networks.publish",
+                                ForwardKind.INSTANCE,
+                                survey ->
+                                        ask(done -> new PublishPortWorkflow(context, survey, done)))
+                        .in(Action.Section.MAIN));
         for (var form : forms) {
             context.offer(
                     onNetwork(creation(form.kind()), form.kind(), survey -> create(form, survey))
