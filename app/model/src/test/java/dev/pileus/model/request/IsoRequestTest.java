@@ -7,7 +7,9 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.iso.internal.IsoUploadPlan;
 import dev.pileus.model.iso.internal.IsoVolumes;
 import dev.pileus.model.plan.Guest;
@@ -63,6 +65,40 @@ class IsoRequestTest {
     void warnsBeforeEjectingOnlyFromARunningMachine() {
         assertThat(plan(EJECT, scene().add(withIso(Guest.running("vm")))).cautions()).hasSize(1);
         assertThat(plan(EJECT, scene().add(withIso(Guest.stopped("vm")))).cautions()).isEmpty();
+    }
+
+    @Test
+    void ejectsTheIsoAndKeepsTheDataDisk() throws Exception {
+        var machine =
+                """
+                {"name": "vm", "project": "default", "location": "m2", "profiles": ["default"],
+                 "config": {"limits.cpu": "2"}, "devices": %1$s, "expanded_devices": %1$s}
+                """
+                        .formatted(
+                                """
+                                {"cd": {"type": "disk", "pool": "local", "source": "debian"},
+                                 "data": {"type": "disk", "pool": "local", "source": "records"}}
+                                """);
+        var volumes =
+                """
+                [{"name": "debian", "type": "custom", "content_type": "iso", "location": "m2"}]
+                """;
+        var plan = (StepPlan) plan(EJECT, scene().add(withIso(Guest.stopped("vm"))));
+        try (var script =
+                        Script.start()
+                                .answers("/1.0/instances/vm", machine)
+                                .answers("/1.0/storage-pools/local/volumes/custom", volumes);
+                var client = script.client()) {
+            plan.steps().getFirst().task().run(client);
+
+            assertThat(script.requests())
+                    .filteredOn(request -> !request.startsWith("GET"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("PUT")
+                    .contains("records", "limits.cpu", "[\"default\"]")
+                    .doesNotContain("debian");
+        }
     }
 
     @Test
