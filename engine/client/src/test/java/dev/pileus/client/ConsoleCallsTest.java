@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -43,6 +44,34 @@ class ConsoleCallsTest {
             session.close();
             assertThat(channel.input().read()).isEqualTo(-1);
             assertThatThrownBy(() -> channel.output().write(1)).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void endsAnIdleChannelWhosePingsStayUnanswered() throws Exception {
+        var thaw = new Semaphore(0);
+        var frozen =
+                new WebSocketListener() {
+                    @Override
+                    public void onOpen(WebSocket socket, Response response) {
+                        thaw.acquireUninterruptibly();
+                        socket.close(1000, null);
+                    }
+                };
+        var brief =
+                new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(2), Duration.ofMinutes(5));
+        try (var server = FakeServer.start();
+                var client = server.client()) {
+            server.answers(202, OPERATION)
+                    .answers(
+                            peer(new byte[1], new Semaphore(0)),
+                            new MockResponse.Builder().webSocketUpgrade(frozen).build());
+            try (var session =
+                    client.within(brief).instances().console("default", "vm").vga(false)) {
+                assertThat(session.open().input().read()).isEqualTo(-1);
+            } finally {
+                thaw.release();
+            }
         }
     }
 
