@@ -25,6 +25,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -185,8 +187,16 @@ class ImagesAndCopiesIT {
         window.click("#wizard-next");
         window.awaitNotice("s1");
 
-        Desktop.act(() -> window.console().shell().selection().select(WEB));
-        window.pick("#inspector #more", "menu-instance-publish");
+        Desktop.act(() -> window.console().shell().views().openPage(WEB, ""));
+        window.awaitShown("the page", () -> window.shows("#page-more"));
+        var menu = (MenuButton) window.node("#page-more");
+        assertThat(FxThread.ask(() -> menu.getItems().stream().map(MenuItem::getId).toList()))
+                .contains(
+                        "menu-instance-copySnapshot",
+                        "menu-instance-moveToPool",
+                        "menu-instance-moveToProject",
+                        "menu-instance-rebuild");
+        window.pick("#page-more", "menu-instance-publish");
         window.type("#publish-alias", "base");
         inspect(window, "instance-publish");
         window.choose("#copy-snapshot", "s1");
