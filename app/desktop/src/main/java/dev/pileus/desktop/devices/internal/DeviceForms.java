@@ -7,7 +7,6 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.devices.internal.DeviceDraft;
 import dev.pileus.model.devices.internal.DeviceKind;
-import dev.pileus.model.devices.internal.DeviceRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +51,7 @@ public final class DeviceForms {
 
     private void take(FormEditor editor, DeviceWorkflow.Result result, Runnable editAgain) {
         var device = result.device();
-        Runnable keep =
-                () ->
-                        editor.edit(draft ->
-                                draft.with(DeviceRow.field(result.name()), device.options()));
+        Runnable keep = () -> editor.edit(draft -> draft.with(device.change(result.name())));
         if (device.kind() == DeviceKind.NEW_VOLUME) {
             var creation = device.volumeCreation();
             var volume = creation.subject();

@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.forms.internal.ConfigForm;
 import dev.pileus.model.iso.internal.IsoVolumes;
 import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -191,6 +192,12 @@ public record DeviceDraft(ConfigForm form, DeviceKind kind, Map<String, String> 
                     "connect", (_, value) -> address(usesNat() ? "0.0.0.0" : "127.0.0.1", value));
         }
         return options;
+    }
+
+    /// Returns the change from the device as it was when this input began.
+    public FieldChange change(String name) {
+        var field = DeviceRow.field(name);
+        return new FieldChange(field, form.draft().edited().get(field), options());
     }
 
     private String address(String host, String value) {

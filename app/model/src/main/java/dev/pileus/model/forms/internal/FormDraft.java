@@ -39,6 +39,20 @@ public record FormDraft(SharedConfig stored, List<FieldChange> changes) {
         return new FormDraft(stored, all);
     }
 
+    /// Takes an edit that began with an earlier value, as in a dialog. It conflicts with whatever
+    /// the server has stored in its field since.
+    public FormDraft with(FieldChange edit) {
+        if (edit.before().equals(edit.after())) {
+            return this;
+        }
+        if (change(edit.field()).isPresent()) {
+            return with(edit.field(), edit.after());
+        }
+        var all = new ArrayList<>(changes);
+        all.add(edit);
+        return new FormDraft(stored, all).on(stored);
+    }
+
     /// Sets a key or the description; an empty text removes it.
     public FormDraft withValue(Field field, String value) {
         return with(field, value.isEmpty() ? Map.of() : Map.of("", value));

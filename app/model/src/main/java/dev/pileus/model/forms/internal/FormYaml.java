@@ -52,8 +52,16 @@ public record FormYaml(String text, SharedConfig fields, Optional<Phrase> fault)
         var result = draft;
         for (var change : earlier.fields.changesTo(fields)) {
             var field = change.field();
-            boolean hidden = change.after().isEmpty() && field.name().startsWith("volatile.");
-            result = result.with(field, hidden ? draft.stored().get(field) : change.after());
+            if (field.name().startsWith("volatile.")) {
+                result =
+                        result.with(
+                                field,
+                                change.after().isEmpty()
+                                        ? draft.stored().get(field)
+                                        : change.after());
+            } else {
+                result = result.with(change);
+            }
         }
         return result;
     }

@@ -112,6 +112,18 @@ class DeviceDraftTest {
     }
 
     @Test
+    void conflictsWithADeviceThatWasStoredWhileItsDialogWasOpen() {
+        var edit =
+                new DeviceDraft(container, DeviceKind.NIC, NIC).with("mtu", "1400").change("eth0");
+        var before = container.draft();
+        var after = before.rebased(before.with(edit.field(), NIC).edited());
+
+        assertThat(before.with(edit).changes()).containsExactly(edit);
+        assertThat(before.with(edit).conflicts()).isEmpty();
+        assertThat(after.with(edit).conflicts()).containsExactly(edit);
+    }
+
+    @Test
     void keepsTheOnlyRootDiskOfAnInstance() {
         var root = DeviceDraft.fresh(container, DeviceKind.ROOT).with("pool", "local").options();
 

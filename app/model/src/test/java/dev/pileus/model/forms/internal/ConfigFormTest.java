@@ -196,6 +196,15 @@ class ConfigFormTest {
     }
 
     @Test
+    void conflictsWithAKeyThatWasStoredWhileTheYamlWasInvalid() {
+        var broken = FormYaml.of(form(clean)).typed("config: [", WEB);
+        var newer = clean.rebased(clean.withValue(MEMORY, "2GiB").edited());
+        var mended = broken.typed(FormYaml.of(form(clean.withValue(MEMORY, "8GiB"))).text(), WEB);
+
+        assertThat(mended.applyTo(newer, broken).conflicts()).hasSize(1);
+    }
+
+    @Test
     void mergesOtherKeysAndStopsAtAConcurrentChangeOfItsOwn() {
         var mine =
                 clean.withValue(MEMORY, "8GiB").rebased(clean.withValue(NOTE, "theirs").edited());
