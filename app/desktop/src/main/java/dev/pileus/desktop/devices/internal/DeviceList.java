@@ -32,8 +32,7 @@ record DeviceList(
         var list = new VBox();
         list.setId("devices");
         lifetime.follow(
-                editor.form()
-                        .map(form -> new Shown(DeviceRow.of(form), editor.refusal().isEmpty())),
+                editor.form().map(form -> new Shown(DeviceRow.of(form), editor.isEditable())),
                 shown -> {
                     list.getChildren().setAll(head(shown.editable()));
                     shown.rows()

@@ -236,6 +236,11 @@ public final class FormEditor {
                 : context.refusal(Right.EDIT, target.subject());
     }
 
+    /// Returns whether the stored configuration is known, and this client may change it.
+    public boolean isEditable() {
+        return listed.isPresent() && refusal().isEmpty();
+    }
+
     /// Returns what must be corrected before saving.
     Optional<Phrase> obstacle() {
         return yaml.flatMap(FormYaml::fault).or(form.get()::obstacle);
