@@ -7,9 +7,11 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.images.internal.ImageRemotes;
+import dev.pileus.model.instances.internal.StartLog;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
@@ -203,10 +205,12 @@ public record InstanceCreation(
         @Override
         public void run(ServerApi server) {
             var start = new InstanceStateChange("start", -1, false, false);
-            OperationWaiter.finish(
-                    server,
-                    server.instances().change(instance.project(), instance.name(), start),
-                    TIMEOUT);
+            var accepted = server.instances().change(instance.project(), instance.name(), start);
+            try {
+                OperationWaiter.finish(server, accepted, TIMEOUT);
+            } catch (FailedException failure) {
+                throw StartLog.explain(failure, server, instance);
+            }
         }
     }
 }
