@@ -22,6 +22,7 @@ public final class ConfigForms {
     private final List<Function<FormEditor, Content>> parts = new ArrayList<>();
     private final ObjectProperty<KeyMetadata> metadata =
             new SimpleObjectProperty<>(KeyMetadata.NONE);
+    private boolean requested;
 
     public ConfigForms(ClusterContext context) {
         this.context = context;
@@ -58,7 +59,20 @@ public final class ConfigForms {
                 _ -> new FormEditor(FormTarget.of(subject).orElseThrow(), context, metadata));
     }
 
+    /// Returns the metadata known so far. The first call begins to read it.
     KeyMetadata metadata() {
+        var capabilities = context.image().capabilities();
+        if (!requested && capabilities.describesKeys() && metadata.get().equals(KeyMetadata.NONE)) {
+            requested = true;
+            context.start(
+                    "read the keys for the search",
+                    () -> KeyMetadata.read(context.server(), capabilities),
+                    metadata::set,
+                    _ -> {
+                        // The search keeps the common keys. A form reads again and reports the
+                        // fault.
+                    });
+        }
         return metadata.get();
     }
 }
