@@ -2,6 +2,7 @@ package dev.pileus.desktop.inspector;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.content.Fact;
@@ -51,6 +52,10 @@ final class InstanceController {
     void initialize() {
         lines = new Facts(facts, messages);
         offers = new ActionButtons(actions, messages, buttons, more, note);
+        // Leaves a button for Start or Stop.
+        offers.keepInMenu(action ->
+                action.section() == Action.Section.OPEN
+                        && !action.id().equals("instance.terminal"));
     }
 
     void show(Instance instance, ClusterImage image) {
