@@ -7,8 +7,12 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.devices.internal.DeviceRow;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.request.internal.FieldEdit;
+import dev.pileus.model.resource.internal.FieldChange;
+import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -91,6 +95,47 @@ class ShownCommandsIT {
                 new VolumeRequest.Attach(data, new InstanceKey("default", "web"), "/mnt/x"));
         assertThat(cluster.client("config", "device", "get", "web", "data", "path").strip())
                 .isEqualTo("/mnt/x");
+        fields(cluster, image);
+    }
+
+    private static void fields(RealCluster cluster, ClusterImage image) {
+        var note =
+                new FieldChange(
+                        SharedConfig.Field.ofKey("user.note"), Map.of(), Map.of("", "noted"));
+        var web = new Entity.Instance("default", "web");
+        Map.<String, Entity>of(
+                        "config",
+                        web,
+                        "profile",
+                        new Entity.Profile("default", "default"),
+                        "project",
+                        new Entity.Project("default"),
+                        "storage",
+                        new Entity.StoragePool("default"))
+                .forEach((noun, subject) -> {
+                    type(cluster, image, new FieldEdit(subject, List.of(note)));
+                    assertThat(cluster.client(noun, "show", subject.name())).contains("noted");
+                    type(cluster, image, new FieldEdit(subject, List.of(note.reversed())));
+                    assertThat(cluster.client(noun, "show", subject.name()))
+                            .doesNotContain("noted");
+                });
+        var added =
+                new FieldChange(
+                        DeviceRow.field("extra"),
+                        Map.of(),
+                        Map.of("type", "nic", "nictype", "p2p", "mtu", "1400"));
+        var edited =
+                new FieldChange(
+                        added.field(),
+                        added.after(),
+                        Map.of("type", "nic", "nictype", "p2p", "name", "eth7"));
+        type(cluster, image, new FieldEdit(web, List.of(added)));
+        type(cluster, image, new FieldEdit(web, List.of(edited)));
+        assertThat(cluster.client("config", "device", "show", "web"))
+                .contains("eth7")
+                .doesNotContain("1400");
+        type(cluster, image, new FieldEdit(web, List.of(added.reversed())));
+        assertThat(cluster.client("config", "device", "list", "web")).doesNotContain("extra");
     }
 
     private static void dashedNames(RealCluster cluster, Supplier<Scene> scene) {
@@ -140,6 +185,10 @@ class ShownCommandsIT {
                 .commands()
                 .lines()
                 .forEach(line -> type(cluster, line));
+    }
+
+    private static void type(RealCluster cluster, ClusterImage image, FieldEdit edit) {
+        type(cluster, edit.plan(image, PlanningContext.of("")).sheet(PlanCase.ENGLISH).commands());
     }
 
     /// Runs a line that needs no quoting.

@@ -42,8 +42,13 @@ import org.slf4j.LoggerFactory;
 /// instance, and the undo.
 ///
 /// @param doubts why the list of users may be incomplete
+/// @param commands the same change for the stock client; may be empty
 public record SharedEdit(
-        SharedWrite<?, ?, ?> write, List<User> users, List<Phrase> doubts, KindReview review)
+        SharedWrite<?, ?, ?> write,
+        List<User> users,
+        List<Phrase> doubts,
+        KindReview review,
+        String commands)
         implements StepPlan {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
     private static final int NAMED = 6;
@@ -155,7 +160,8 @@ public record SharedEdit(
                 write,
                 users,
                 doubts.stream().map(one -> describe(one, image)).toList(),
-                obstacle.map(KindReview::refusal).orElseGet(() -> review(write, image)));
+                obstacle.map(KindReview::refusal).orElseGet(() -> review(write, image)),
+                "");
     }
 
     private static <S extends Subject, T, U extends Record> KindReview review(
@@ -184,7 +190,11 @@ public record SharedEdit(
 
     /// Returns a copy with further remarks.
     public SharedEdit with(KindReview more) {
-        return new SharedEdit(write, users, doubts, review.and(more));
+        return new SharedEdit(write, users, doubts, review.and(more), commands);
+    }
+
+    public SharedEdit withCommands(String lines) {
+        return new SharedEdit(write, users, doubts, review, lines);
     }
 
     /// Returns whether only single fields are written, as by an undo or a form.
@@ -221,7 +231,8 @@ public record SharedEdit(
 
     @Override
     public List<Step> steps() {
-        return List.of(new Step(subject().name(), text("step"), Phrase.verbatim(""), "", write));
+        return List.of(
+                new Step(subject().name(), text("step"), Phrase.verbatim(""), commands, write));
     }
 
     @Override

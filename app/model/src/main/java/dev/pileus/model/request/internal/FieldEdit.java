@@ -5,6 +5,7 @@ import dev.pileus.model.edits.internal.SharedEdit;
 import dev.pileus.model.forms.internal.ConfigForm;
 import dev.pileus.model.forms.internal.FormTarget;
 import dev.pileus.model.forms.internal.KeyEffect;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.resource.internal.FieldChange;
 import dev.pileus.model.resource.internal.KindReview;
@@ -64,7 +65,9 @@ public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> 
         if (!refused.isEmpty() && running.stream().anyMatch(Instance::isVirtualMachine)) {
             cautions.add(caution("forms.plan.stop", refused));
         }
+        var commands = new StockCommands(image.server().product(), context.remote());
         return SharedEdit.of(target.write(changes), image)
+                .withCommands(new FieldCommands(commands, subject).of(changes))
                 .with(new KindReview(List.of(), cautions, List.of()));
     }
 
