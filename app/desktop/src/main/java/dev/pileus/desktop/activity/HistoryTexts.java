@@ -32,7 +32,7 @@ final class HistoryTexts {
         return new PastEvent(
                 Long.toString(entry.number()),
                 entry.at(),
-                token ? Phrase.of("activity.tokenEnded") : what(entry),
+                token ? Phrase.of("activity.event.token-ended") : what(entry),
                 detail(line, names),
                 entry.severity().tone(),
                 problem(entry));

@@ -3,6 +3,7 @@ package dev.pileus.model.history;
 import dev.pileus.api.Event;
 import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Operation;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Author;
@@ -15,6 +16,7 @@ import dev.pileus.model.store.InstanceKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,10 +32,21 @@ final class EntryMaker {
     /// the member that received the request.
     private static final Set<Kind> LOCAL = Set.of(Kind.INSTANCE, Kind.VOLUME);
 
+    private static final int MOST_TOKENS = 1000;
+
     /// The names of certificates by fingerprint, including those that were deleted since.
     private final Map<String, String> names = new HashMap<>();
 
+    /// The IDs of the newest operations that are tokens, including those that have ended since.
+    private final LinkedHashSet<String> tokens = new LinkedHashSet<>();
+
     void learnNames(ClusterImage image) {
+        image.operations().stream()
+                .filter(one -> one.operationClass().equals(Operation.CLASS_TOKEN))
+                .forEach(one -> tokens.addLast(one.id()));
+        while (tokens.size() > MOST_TOKENS) {
+            tokens.removeFirst();
+        }
         image.certificates().stream()
                 .filter(one -> !one.name().isBlank())
                 .forEach(one -> names.put(one.fingerprint(), one.name()));
@@ -46,13 +59,20 @@ final class EntryMaker {
                 : subject;
     }
 
+    /// Returns the action to record. Servers cancel the operation of a token when it is used.
+    String recorded(String action, HistorySubject subject) {
+        return action.equals("operation-cancelled") && tokens.contains(subject.name())
+                ? EventNames.TOKEN_ENDED
+                : action;
+    }
+
     RecordedEntry event(
             Instant at, Event event, Lifecycle lifecycle, String action, HistorySubject subject) {
         var entry =
                 RecordedEntry.of(
                         at,
                         History.severity(lifecycle.action()).tone(),
-                        new RecordedEntry.Reported(action),
+                        new RecordedEntry.Reported(recorded(action, subject)),
                         shown(subject));
         if (LOCAL.contains(subject.kind()) && !event.location().equals("none")) {
             entry = entry.on(event.location());

@@ -17,6 +17,9 @@ public final class EventNames {
 
     static final String ANSWERS = "cluster-member-answers";
 
+    /// The action under which the cancelled operation of a token is recorded.
+    static final String TOKEN_ENDED = "token-ended";
+
     /// The lifecycle actions that have a message of their own, instead of one composed of a noun
     /// and a verb.
     static final Set<String> WHOLE =
@@ -27,6 +30,7 @@ public final class EventNames {
                     "instance-ready",
                     SILENT,
                     ANSWERS,
+                    TOKEN_ENDED,
                     "rolling-locked",
                     "rolling-released");
 
