@@ -112,6 +112,7 @@ final class KeyRow {
         effect.setText(
                 messages.text(row.effect().text())
                         + form.room(field).map(room -> " · " + messages.text(room)).orElse(""));
+        effect.setVisible(read);
         effect.pseudoClassStateChanged(CAUTION, row.isChanged() && row.effect().needsAttention());
         var note = editor.quota(field.name()).map(ProjectQuota::text).or(row.key()::units);
         hint.setText(note.map(messages::text).orElse(""));
