@@ -3,12 +3,14 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
+import java.util.List;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,10 @@ class InstancePageIT {
             Desktop.act(() -> window.console().shell().selection().select(WEB));
             window.awaitClickable("#do-instance-stop");
             window.photographInAllLooks("small-inspector");
+            for (var language : List.of(Language.JAPANESE, Language.ENGLISH)) {
+                Desktop.act(() -> window.console().shell().speak(language));
+                window.assertNothingCut(".root");
+            }
             window.click("#search");
             window.type("#search", "web");
             window.awaitShown(
@@ -91,6 +97,8 @@ class InstancePageIT {
             window.refresh();
             window.awaitSaid("The configuration of far is not available.");
             window.photograph("small-member-down");
+            assertThat(window.saidIn("#field-limits-memory-row"))
+                    .noneMatch(text -> text.contains("at once"));
             assertThat(window.node("#device-add").isDisabled()).isTrue();
             window.dismissNotices();
         }
