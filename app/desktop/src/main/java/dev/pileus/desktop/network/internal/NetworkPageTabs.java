@@ -75,7 +75,8 @@ public final class NetworkPageTabs {
             Function<Subject, Optional<RowAction>> adding) {
         return new DetailTab(
                 id,
-                Phrase.of("networks.tab." + id),
+                // Released keys keep their names.
+                Phrase.of(id.equals("addresses") ? "definitions.leases" : "networks.tab." + id),
                 subject ->
                         ResourceKinds.NETWORK
                                 .find(subject, context.image())

@@ -209,7 +209,7 @@ final class NetworkSheets {
                 rows,
                 survey.leasesUnread()
                         .map(why -> List.of(Phrase.of("networks.unread.leases", why)))
-                        .orElseGet(() -> notes(rows, "networks.none.addresses", survey)));
+                        .orElseGet(() -> notes(rows, "definitions.leases.none", survey)));
     }
 
     /// Says that a table is empty only if its lists have been read.
