@@ -53,8 +53,8 @@ class DatabaseRepairTest {
             delimiter = '|',
             textBlock =
                     """
-                    INCUS  | m3    | 1 | The instances on m3 stop.
-                    LXD    | m3    | 1 | The instances on m3 stop.
+                    INCUS  | m3    | 1 | The instances on m3 will stop.
+                    LXD    | m3    | 1 | The instances on m3 will stop.
                     PILEUS | m3    | 0 | ''
                     INCUS  | m3 m4 | 3 | Stop the daemons of the other surviving members
                     LXD    | m3 m4 | 3 | Reconfigure the cluster
