@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,10 +109,16 @@ class InstancePageIT {
             form.open(WEB, "resources");
             window.openTab("terminal");
             ShownTerminal.in(window.scene()).type("true\n");
+            window.act("instance.terminal", WEB);
+            var detached =
+                    ShownTerminal.in(FxThread.ask(() -> Window.getWindows().getLast().getScene()));
+            Desktop.act(() -> window.scene().getWindow().requestFocus());
+            Desktop.act(() -> detached.canvas().getScene().getWindow().setX(5000));
             window.run("connect.mark");
             window.click("#mark-read-only");
             window.click("#wizard-next");
             window.awaitSaid("This connection is marked read-only");
+            assertThat(FxThread.ask(() -> detached.canvas().getScene() == null)).isTrue();
             window.photograph("small-read-only");
             window.openTab("configuration");
             assertThat(window.node("#device-add").isDisabled()).isTrue();

@@ -92,6 +92,17 @@ final class TerminalTab {
         session = Optional.of(started);
         var terminal = new TerminalPane(started, context.shell().look(), shown, this::showEnd);
         node.getChildren().setAll(terminal.node());
+        // The session stays open, since closing it would end the command that runs in it.
+        shown.follow(
+                context.shell().mark(),
+                _ ->
+                        node.getChildren()
+                                .set(
+                                        0,
+                                        context.connection().mark().readOnly()
+                                                ? Widgets.wrapped(
+                                                        text("plan.readOnly"), "quiet-text")
+                                                : terminal.node()));
         shown.follow(
                 visible,
                 selected -> {
