@@ -1,5 +1,6 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.files.internal.WriterLock;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryRecorder.Heard;
 import dev.pileus.model.history.HistoryRecorder.State;

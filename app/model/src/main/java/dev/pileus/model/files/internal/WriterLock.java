@@ -1,4 +1,4 @@
-package dev.pileus.model.history;
+package dev.pileus.model.files.internal;
 
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The file lock that allows one recorder to write a history file. The operating system releases it
-/// when its process ends.
-final class WriterLock {
+/// The file lock that allows one writer of a file or folder. The operating system releases it when
+/// its process ends.
+public final class WriterLock {
     private static final Logger LOG = LoggerFactory.getLogger(WriterLock.class);
 
     /// The lock files that this process holds. They must not be opened twice, since closing a
@@ -25,12 +25,12 @@ final class WriterLock {
     private final Path file;
     private @Nullable FileChannel held;
 
-    WriterLock(Path file) {
+    public WriterLock(Path file) {
         this.file = file;
     }
 
-    /// Tries to take the lock; returns false if another recorder holds it.
-    boolean acquire() throws IOException {
+    /// Tries to take the lock; returns false if another writer holds it.
+    public boolean acquire() throws IOException {
         if (held != null) {
             return true;
         }
@@ -54,12 +54,12 @@ final class WriterLock {
         }
     }
 
-    /// Returns whether the lock's file was deleted, so that another recorder could lock a new one.
-    boolean isLost() {
+    /// Returns whether the lock's file was deleted, so that another writer could lock a new one.
+    public boolean isLost() {
         return held != null && Files.notExists(file);
     }
 
-    void release() {
+    public void release() {
         if (held == null) {
             return;
         }
