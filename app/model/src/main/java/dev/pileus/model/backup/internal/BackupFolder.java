@@ -1,0 +1,129 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.api.Json;
+import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.files.internal.WriterLock;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A folder with backups of any clusters, each in a folder of its own. Ignores other entries.
+/// Methods block, and throw a [FailedException] with a text for the user.
+public record BackupFolder(Path path) {
+    static final DateTimeFormatter ID =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
+                    .withResolverStyle(ResolverStyle.STRICT)
+                    .withZone(ZoneOffset.UTC);
+    static final String INCOMPLETE = "-incomplete";
+    static final String PARTIAL = ".partial";
+    private static final Pattern NAME =
+            Pattern.compile("(\\d{8}T\\d{6}Z)(-incomplete|\\.partial)?");
+
+    /// The right to add and delete backups. The system releases it when the process ends.
+    public interface Lock extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /// Returns the backups, newest first. Fails if the folder does not exist.
+    public List<StoredBackup> list() {
+        return entries().stream().flatMap(entry -> read(entry).stream()).toList();
+    }
+
+    /// Returns the backup with an ID or folder name.
+    public StoredBackup read(String id) {
+        var names = List.of(id, id + INCOMPLETE, id + PARTIAL);
+        return entries().stream()
+                .filter(entry -> names.contains(String.valueOf(entry.getFileName())))
+                .flatMap(entry -> read(entry).stream())
+                .findFirst()
+                .orElseThrow(() ->
+                        new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
+    }
+
+    /// Takes the lock of an existing folder, or fails at once. It is not reentrant.
+    public Lock lock() {
+        try {
+            var lock = new WriterLock(path.toRealPath().resolve(".pileus.lock"));
+            if (!lock.acquire()) {
+                throw new FailedException(Phrase.of("backup.folder.locked", path.toString()));
+            }
+            return lock::release;
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /// Writes the definitions, manifest and checksums of a backup whose archives are in
+    /// `directory`.
+    public static void describe(
+            Path directory, BackupManifest manifest, BackupDefinitions definitions)
+            throws IOException {
+        var json = Json.mapper().writerWithDefaultPrettyPrinter();
+        write(
+                directory.resolve(BackupDefinitions.FILE),
+                json.writeValueAsString(definitions) + "\n");
+        write(directory.resolve(BackupManifest.FILE), json.writeValueAsString(manifest) + "\n");
+        write(directory.resolve(ChecksumFile.NAME), ChecksumFile.text(directory, manifest.items()));
+    }
+
+    static void write(Path file, String text) throws IOException {
+        DurableFiles.write(file, text, "rw-------");
+    }
+
+    FailedException unwritable(IOException failure) {
+        return new FailedException(
+                Phrase.of(
+                        "backup.folder.unwritable",
+                        path.toString(),
+                        ArchiveTransfer.reason(failure)));
+    }
+
+    List<Path> entries() {
+        try (var entries = Files.list(path)) {
+            return entries.sorted(Comparator.reverseOrder()).toList();
+        } catch (IOException e) {
+            throw new FailedException(BackupVerifier.unreadable(path, e));
+        }
+    }
+
+    private static Optional<StoredBackup> read(Path entry) {
+        var name = NAME.matcher(String.valueOf(entry.getFileName()));
+        if (!name.matches()
+                || !isTime(name.group(1))
+                || !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                PARTIAL.equals(name.group(2))
+                        ? new StoredBackup(
+                                name.group(1),
+                                entry,
+                                StoredBackup.State.PARTIAL,
+                                Optional.empty(),
+                                List.of())
+                        : StoredBackup.read(name.group(1), entry));
+    }
+
+    private static boolean isTime(String id) {
+        try {
+            var _ = ID.parse(id);
+            return true;
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+}

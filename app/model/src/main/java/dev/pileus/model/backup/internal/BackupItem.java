@@ -1,0 +1,57 @@
+package dev.pileus.model.backup.internal;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.FileNames;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One archive of a backup.
+///
+/// @param project for a volume, the project that stores it
+/// @param pool for an instance, that of its root disk
+/// @param member empty on a standalone server, and for a volume of a shared pool
+/// @param uuid `volatile.uuid`; empty if the server sets none
+/// @param file relative to the backup's folder, with `/`; see [StoredBackup#file]
+/// @param running whether the instance, or one that uses the volume, was running
+/// @param instance the server's record, if the kind is `INSTANCE`
+/// @param volume the server's record, if the kind is `VOLUME`
+public record BackupItem(
+        Kind kind,
+        String project,
+        String name,
+        String pool,
+        String member,
+        String uuid,
+        String file,
+        long bytes,
+        String sha256,
+        boolean running,
+        @Nullable Instance instance,
+        @Nullable StorageVolume volume) {
+    /// What an archive holds.
+    public enum Kind {
+        @JsonProperty("instance")
+        INSTANCE,
+        @JsonProperty("volume")
+        VOLUME
+    }
+
+    public BackupItem {
+        Stream.of(kind, project, name, pool, member, uuid, sha256).forEach(Objects::requireNonNull);
+        if (!Arrays.stream(file.split("/", -1))
+                .allMatch(part -> FileNames.portable(part).equals(part))) {
+            throw new IllegalArgumentException("Not a path within a backup: " + file);
+        }
+    }
+
+    /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.
+    public String label() {
+        return kind == Kind.INSTANCE
+                ? project + "/" + name
+                : project + "/" + pool + "/" + name + (member.isEmpty() ? "" : "@" + member);
+    }
+}

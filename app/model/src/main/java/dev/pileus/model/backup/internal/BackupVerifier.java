@@ -1,0 +1,102 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/// Compares the files of a backup with their checksums. Needs no cluster.
+public final class BackupVerifier {
+    private static final int BUFFER = 1 << 16;
+
+    private BackupVerifier() {}
+
+    /// Reads all files, and returns the damage found. An incomplete backup may have none.
+    ///
+    /// @param progress receives the bytes read so far, and may throw to cancel
+    public static List<Phrase> verify(StoredBackup backup, LongConsumer progress) {
+        if (backup.state() == StoredBackup.State.PARTIAL) {
+            return List.of(Phrase.of("backup.partial"));
+        }
+        var current = StoredBackup.read(backup.id(), backup.directory());
+        var problems = new ArrayList<Phrase>();
+        long read = 0;
+        for (var item : current.items()) {
+            long before = read;
+            verify(current, item, done -> progress.accept(before + done)).ifPresent(problems::add);
+            read += item.bytes();
+        }
+        return current.manifest().isEmpty() ? current.problems() : List.copyOf(problems);
+    }
+
+    /// Reads one archive, and returns its damage if it has any.
+    public static Optional<Phrase> verify(
+            StoredBackup backup, BackupItem item, LongConsumer progress) {
+        return checkSize(backup.directory(), item)
+                .or(() -> checkContent(backup.file(item), item, progress));
+    }
+
+    /// Checks that an archive is a file of the recorded size, to which no link leads.
+    static Optional<Phrase> checkSize(Path directory, BackupItem item) {
+        try {
+            var file = directory.resolve(item.file());
+            if (!file.toRealPath().startsWith(directory.toRealPath())
+                    || !Files.isRegularFile(file)) {
+                return Optional.of(Phrase.of("backup.file.foreign", item.file()));
+            }
+            long size = Files.size(file);
+            return size == item.bytes()
+                    ? Optional.empty()
+                    : Optional.of(Phrase.of("backup.file.size", item.file(), size, item.bytes()));
+        } catch (InvalidPathException e) {
+            return Optional.of(Phrase.of("backup.file.foreign", item.file()));
+        } catch (IOException e) {
+            return Optional.of(unreadable(directory, e));
+        }
+    }
+
+    private static Optional<Phrase> checkContent(
+            Path file, BackupItem item, LongConsumer progress) {
+        var digest = Sha256.newDigest();
+        try (var input = Files.newInputStream(file)) {
+            var buffer = new byte[BUFFER];
+            long done = 0;
+            for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
+                digest.update(buffer, 0, count);
+                done += count;
+                progress.accept(done);
+            }
+        } catch (IOException e) {
+            return Optional.of(unreadable(file, e));
+        }
+        return HexFormat.of().formatHex(digest.digest()).equals(item.sha256())
+                ? Optional.empty()
+                : Optional.of(Phrase.of("backup.file.changed", item.file()));
+    }
+
+    static Phrase unreadable(Path path, IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException missing ->
+                    Phrase.of("backup.file.missing", String.valueOf(missing.getFile()));
+            case NotDirectoryException _ -> Phrase.of("backup.folder.file", path.toString());
+            case AccessDeniedException denied ->
+                    Phrase.of("backup.file.denied", String.valueOf(denied.getFile()));
+            default ->
+                    Phrase.of(
+                            "backup.file.unreadable",
+                            path.toString(),
+                            ArchiveTransfer.reason(failure));
+        };
+    }
+}

@@ -1,0 +1,142 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.api.Json;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+
+/// One backup in a [BackupFolder]. Its state rests on the checksums of manifest and definitions and
+/// on the sizes of the archives; only [BackupVerifier] reads those.
+///
+/// @param id the start in UTC, such as `20261229T020000Z`
+/// @param manifest empty if it is missing, damaged or of a newer format
+/// @param problems why the state is `DAMAGED` or `NEWER`
+public record StoredBackup(
+        String id,
+        Path directory,
+        State state,
+        Optional<BackupManifest> manifest,
+        List<Phrase> problems) {
+    public StoredBackup {
+        problems = List.copyOf(problems);
+    }
+
+    /// How far a backup can be relied on.
+    public enum State {
+        COMPLETE,
+        /// Lacks what its manifest names; the archives that it has are whole.
+        INCOMPLETE,
+        /// Is being written, or its run was killed.
+        PARTIAL,
+        DAMAGED,
+        /// Was written in a later format.
+        NEWER;
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public Phrase words() {
+            return Phrase.of("backup.state." + id());
+        }
+    }
+
+    static StoredBackup read(String id, Path directory) {
+        try {
+            var tree =
+                    Json.mapper()
+                            .readTree(Files.readAllBytes(directory.resolve(BackupManifest.FILE)));
+            int version = tree.path("version").asInt(0);
+            if (version > BackupManifest.VERSION) {
+                return unusable(id, directory, State.NEWER, Phrase.of("backup.newer", version));
+            }
+            if (version < 1) {
+                return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
+            }
+            var manifest = Json.mapper().treeToValue(tree, BackupManifest.class);
+            return ChecksumFile.mismatch(directory, manifest.items())
+                    .map(file ->
+                            unusable(
+                                    id,
+                                    directory,
+                                    State.DAMAGED,
+                                    Phrase.of("backup.file.changed", file)))
+                    .orElseGet(() -> withArchives(id, directory, manifest));
+        } catch (JacksonException e) {
+            return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
+        } catch (IOException e) {
+            return unusable(id, directory, State.DAMAGED, BackupVerifier.unreadable(directory, e));
+        }
+    }
+
+    private static StoredBackup withArchives(String id, Path directory, BackupManifest manifest) {
+        var problems =
+                manifest.items().stream()
+                        .flatMap(item -> BackupVerifier.checkSize(directory, item).stream())
+                        .toList();
+        var intact = manifest.isComplete() ? State.COMPLETE : State.INCOMPLETE;
+        return new StoredBackup(
+                id,
+                directory,
+                problems.isEmpty() ? intact : State.DAMAGED,
+                Optional.of(manifest),
+                problems);
+    }
+
+    private static StoredBackup unusable(String id, Path directory, State state, Phrase problem) {
+        return new StoredBackup(id, directory, state, Optional.empty(), List.of(problem));
+    }
+
+    private static Phrase malformed(String file) {
+        return Phrase.of("backup.file.malformed", file);
+    }
+
+    public boolean isComplete() {
+        return state == State.COMPLETE;
+    }
+
+    public Instant startedAt() {
+        return manifest.map(BackupManifest::startedAt)
+                .orElseGet(() -> BackupFolder.ID.parse(id, Instant::from));
+    }
+
+    /// Returns the archives; none without a manifest.
+    public List<BackupItem> items() {
+        return manifest.map(BackupManifest::items).orElse(List.of());
+    }
+
+    public Path file(BackupItem item) {
+        return directory.resolve(item.file());
+    }
+
+    /// Returns the files that the run has written, ending with the manifest.
+    public List<Path> files() {
+        return Stream.concat(
+                        items().stream().map(BackupItem::file),
+                        Stream.of(BackupDefinitions.FILE, ChecksumFile.NAME, BackupManifest.FILE))
+                .map(directory::resolve)
+                .toList();
+    }
+
+    /// Reads the definitions.
+    ///
+    /// @throws FailedException if they cannot be read
+    public BackupDefinitions definitions() {
+        var file = directory.resolve(BackupDefinitions.FILE);
+        try {
+            return Json.mapper().readValue(Files.readAllBytes(file), BackupDefinitions.class);
+        } catch (JacksonException e) {
+            throw new FailedException(malformed(BackupDefinitions.FILE));
+        } catch (IOException e) {
+            throw new FailedException(BackupVerifier.unreadable(file, e));
+        }
+    }
+}
