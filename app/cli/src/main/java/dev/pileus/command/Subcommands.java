@@ -17,6 +17,7 @@ final class Subcommands {
                     new Entry("plan", PlanCommand::new),
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),
+                    new Entry("backup", BackupCommand::new),
                     new Entry("history", HistoryCommand::new),
                     new Entry("login", LoginCommand::new),
                     new Entry("logout", LogoutCommand::new),

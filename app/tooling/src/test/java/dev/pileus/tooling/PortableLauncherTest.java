@@ -67,6 +67,14 @@ class PortableLauncherTest {
     }
 
     @Test
+    void startsBackupsWithTheOptionsForTransfers() throws IOException {
+        installJava("25");
+
+        assertThat(launch("backup").output().lines())
+                .contains("@" + home + "/lib/transfer.options", "dev.pileus.command.CommandMain");
+    }
+
+    @Test
     void aCheckWithoutJavaCouldNotCheck() {
         assertThat(launch("check").exitCode()).isEqualTo(3);
     }

@@ -1,0 +1,21 @@
+package dev.pileus.command;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `pileus backup`: the commands for backups in a local folder.
+@Command(
+        name = "backup",
+        description =
+                "Backs up instances, volumes and their definitions into a folder, and restores them.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            BackupListCommand.class,
+        })
+final class BackupCommand {
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "print this text, and exit")
+    boolean help;
+}
