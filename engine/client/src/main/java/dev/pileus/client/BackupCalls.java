@@ -7,6 +7,7 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import okhttp3.RequestBody;
 
 /// Exports instances and custom volumes to local files, and imports such files. Archives are
 /// streamed, and may have any size.
@@ -118,6 +120,28 @@ public final class BackupCalls {
                 progress);
     }
 
+    /// Writes an archive while it is uploaded.
+    @FunctionalInterface
+    public interface ArchiveWriter {
+        /// Writes the whole archive. Closing the stream has no effect, and an exception aborts the
+        /// upload.
+        void writeTo(OutputStream upload) throws IOException;
+    }
+
+    /// Uploads the archive of an instance while it is written.
+    ///
+    /// @param member where our engine creates the instance; may be empty. The stock servers ignore
+    ///   it
+    public Accepted importInstance(
+            String project, String name, String pool, String member, ArchiveWriter archive) {
+        return upload(
+                ApiRequest.of("POST", "instances")
+                        .query("project", project)
+                        .query("target", member),
+                Transfer.written(archive),
+                Map.of("name", name, "pool", pool));
+    }
+
     /// Uploads the backup archive of a custom volume from a local file, and reports the bytes sent
     /// to `progress`.
     ///
@@ -159,6 +183,10 @@ public final class BackupCalls {
 
     private Accepted upload(
             ApiRequest request, Path file, Map<String, String> options, LongConsumer progress) {
+        return upload(request, Transfer.file(file, progress), options);
+    }
+
+    private Accepted upload(ApiRequest request, RequestBody content, Map<String, String> options) {
         var headers = new TreeMap<String, String>();
         options.forEach((option, value) -> {
             if (!value.isEmpty()) {
@@ -167,7 +195,7 @@ public final class BackupCalls {
             }
         });
         return new Transfer(calls.withMinimumTimeout(TRANSFER), request)
-                .put(Transfer.file(file, progress), headers)
+                .put(content, headers)
                 .accepted();
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -233,6 +234,35 @@ final class Transfer {
         } catch (IOException e) {
             throw disk(source, e);
         }
+    }
+
+    /// Returns a request body of unknown length, which is produced while it is sent.
+    static RequestBody written(BackupCalls.ArchiveWriter writer) {
+        return new RequestBody() {
+            @Override
+            public MediaType contentType() {
+                return OCTETS;
+            }
+
+            @Override
+            public boolean isOneShot() {
+                return true;
+            }
+
+            @Override
+            public void writeTo(BufferedSink sink) throws IOException {
+                var output =
+                        new BufferedOutputStream(sink.outputStream(), PIECE) {
+                            @Override
+                            public void close() {
+                                // Closing the sink after a failure would present the part as a
+                                // whole body.
+                            }
+                        };
+                writer.writeTo(output);
+                output.flush();
+            }
+        };
     }
 
     private static InputStream open(Path source) {

@@ -110,8 +110,14 @@ final class TarHeader {
 
     /// Returns a POSIX header with this one's mode, owner and time, and a placeholder as its name.
     String derive(char type, int size) {
+        return derive("_".repeat(NAME_LENGTH), type, size);
+    }
+
+    /// Works as [#derive(char, int)], with a name of at most 100 bytes.
+    String derive(String name, char type, int size) {
         var before =
-                "_".repeat(NAME_LENGTH)
+                name
+                        + "\0".repeat(NAME_LENGTH - name.length())
                         + block.substring(NAME_LENGTH, SIZE)
                         + "%011o\0".formatted(size)
                         + block.substring(SIZE + NUMBER_LENGTH, CHECKSUM);
