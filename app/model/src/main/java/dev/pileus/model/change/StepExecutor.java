@@ -70,7 +70,9 @@ final class StepExecutor {
         for (int index = 0; index < steps.size(); index++) {
             var step = steps.get(index);
             run(step, share(step, index, steps.size()));
-            if (!failures.isEmpty() && (progress.isStopped() || !plan.goesOnAfterFailure())) {
+            boolean failed = !State.DONE.equals(states.get(step));
+            if ((!failures.isEmpty() && progress.isStopped())
+                    || (failed && !plan.goesOnAfterFailure(step))) {
                 break;
             }
         }

@@ -37,6 +37,11 @@ public interface StepPlan extends PlannedChange {
         return false;
     }
 
+    /// Returns whether the remaining steps still run after this one has failed.
+    default boolean goesOnAfterFailure(Step failed) {
+        return goesOnAfterFailure();
+    }
+
     /// Returns how many steps run concurrently. Above 1, the steps must be independent, and a
     /// failure does not stop the others.
     default int atOnce() {
