@@ -66,7 +66,7 @@ class PlumbingRulesTest {
                     .and(
                             not(
                                     named(
-                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster")))
+                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Decompression")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")

@@ -9,9 +9,7 @@ import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StreamCorruptedException;
 import java.nio.channels.Channels;
@@ -73,7 +71,8 @@ public record BackupArchive(String name, String type) {
             throw failure("exports.file.none", file);
         }
         try (var channel = Files.newByteChannel(file)) {
-            var bytes = new BufferedInputStream(reporting(channel, progress), BUFFER);
+            var bytes =
+                    new BufferedInputStream(ArchiveTransfer.reporting(channel, progress), BUFFER);
             bytes.mark(SIGNATURE);
             var signature = HexFormat.of().formatHex(bytes.readNBytes(SIGNATURE));
             bytes.reset();
@@ -101,17 +100,6 @@ public record BackupArchive(String name, String type) {
                             file.toString(),
                             ArchiveTransfer.reason(unreadable)));
         }
-    }
-
-    private static InputStream reporting(SeekableByteChannel file, LongConsumer progress) {
-        return new FilterInputStream(Channels.newInputStream(file)) {
-            @Override
-            public int read(byte[] buffer, int offset, int length) throws IOException {
-                int count = super.read(buffer, offset, length);
-                progress.accept(file.position());
-                return count;
-            }
-        };
     }
 
     /// Returns the text of `backup/index.yaml`, which is `""` if the scan ends before finding it;

@@ -3,9 +3,7 @@ package dev.pileus.model.exports;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
@@ -40,7 +38,6 @@ public record ImportPlan(
         StockCommands commands)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
-    private static final Duration PROBE = Duration.ofSeconds(15);
 
     /// The overall progress (0 to 1) once the local archive has been verified and the upload
     /// begins.
@@ -190,7 +187,7 @@ public record ImportPlan(
                                                                     file,
                                                                     subject.name(),
                                                                     sent)
-                                                    : receiver(server)
+                                                    : ArchiveTransfer.receiver(server, member)
                                                             .backups()
                                                             .importInstance(
                                                                     subject.project(),
@@ -210,21 +207,6 @@ public record ImportPlan(
                     throw new FailedException(Phrase.of("exports.file.unchecked", words));
                 }
                 throw failure;
-            }
-        }
-
-        /// Returns a client for the chosen member if this computer can reach it, or else `server`.
-        /// Incus and LXD create the instance on the member that receives the archive.
-        private ServerApi receiver(ServerApi server) {
-            if (member.isEmpty() || !(server.firstEndpoint() instanceof Endpoint.Https)) {
-                return server;
-            }
-            var direct = server.only(Endpoint.parse(server.members().get(member).value().url()));
-            try {
-                var _ = direct.within(new Timeouts(PROBE, PROBE, PROBE)).members().get(member);
-                return direct;
-            } catch (ClientException unreachable) {
-                return server;
             }
         }
     }

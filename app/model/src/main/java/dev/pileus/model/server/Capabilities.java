@@ -375,6 +375,23 @@ public final class Capabilities {
         return !appearsToBeIncus() && !server.has("explicit_trust_token");
     }
 
+    /// Returns whether an import creates the instance on the member that the request names, instead
+    /// of the one that receives it.
+    public boolean importsOnTarget() {
+        return isOurEngine();
+    }
+
+    /// Returns whether a project with limits or restrictions refuses an import for its `volatile`
+    /// keys, unless it allows low-level options.
+    public boolean restrictsImportedVolatileKeys() {
+        return !isOurEngine();
+    }
+
+    /// Returns the word for the guest API in configuration keys.
+    public String guestApiName() {
+        return server.product() == Product.LXD ? "devlxd" : "guestapi";
+    }
+
     private boolean isOurEngine() {
         return server.product() == Product.PILEUS;
     }

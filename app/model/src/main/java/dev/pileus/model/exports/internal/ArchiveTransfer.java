@@ -2,13 +2,19 @@ package dev.pileus.model.exports.internal;
 
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +35,7 @@ public final class ArchiveTransfer {
     private static final Pattern FULL =
             Pattern.compile("(?i)no space left|quota exceeded|free space");
 
+    private static final Duration PROBE = Duration.ofSeconds(15);
     private static final Duration CANCEL_CHECK = Duration.ofSeconds(1);
 
     private ArchiveTransfer() {}
@@ -44,6 +51,18 @@ public final class ArchiveTransfer {
             long percent = total > 0 ? Math.min(100, 100 * done / total) : 0;
             if (told.getAndSet(percent) != percent || Task.isStopped()) {
                 share.accept(from + (to - from) * percent / 100);
+            }
+        };
+    }
+
+    /// Returns a stream over a file, which reports its position after each read.
+    public static InputStream reporting(SeekableByteChannel file, LongConsumer progress) {
+        return new FilterInputStream(Channels.newInputStream(file)) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                progress.accept(file.position());
+                return count;
             }
         };
     }
@@ -81,6 +100,21 @@ public final class ArchiveTransfer {
                     Phrase.of("exports.import.unanswered"), Phrase.of("plan.stopped"));
         } finally {
             request.cancel(true);
+        }
+    }
+
+    /// Returns a client for a member if this computer can reach it, or else `server`. Incus and LXD
+    /// create the instance on the member that receives the archive.
+    public static ServerApi receiver(ServerApi server, String member) {
+        if (member.isEmpty() || !(server.firstEndpoint() instanceof Endpoint.Https)) {
+            return server;
+        }
+        var direct = server.only(Endpoint.parse(server.members().get(member).value().url()));
+        try {
+            var _ = direct.within(new Timeouts(PROBE, PROBE, PROBE)).members().get(member);
+            return direct;
+        } catch (ClientException unreachable) {
+            return server;
         }
     }
 

@@ -2,23 +2,31 @@ package dev.pileus.model.plan.internal.start;
 
 import dev.pileus.api.Flags;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The TCP or UDP sockets that a proxy device opens on its host.
 ///
 /// @param text as in the device's `listen`, such as `tcp:0.0.0.0:80,8000-8010`
-record ProxyListener(String text, String protocol, String host, List<PortRange> ports) {
+public record ProxyListener(String text, String protocol, String host, List<PortRange> ports) {
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp):(.*):([^:]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
     private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "[::]");
 
-    record PortRange(int first, int last) {
+    public record PortRange(int first, int last) {
         boolean overlaps(PortRange other) {
             return first <= other.last && other.first <= last;
         }
+    }
+
+    /// Returns the listeners among the devices of an instance.
+    public static Stream<ProxyListener> among(Map<String, Map<String, String>> devices) {
+        return devices.entrySet().stream()
+                .flatMap(one -> of(new Arrival.Device(one.getKey(), one.getValue())).stream());
     }
 
     /// Returns empty for a device that opens no such socket.
@@ -55,7 +63,7 @@ record ProxyListener(String text, String protocol, String host, List<PortRange> 
     }
 
     /// Returns whether both cannot be open on one host. Compares only addresses of one IP version.
-    boolean conflictsWith(ProxyListener other) {
+    public boolean conflictsWith(ProxyListener other) {
         return protocol.equals(other.protocol)
                 && host.startsWith("[") == other.host.startsWith("[")
                 && (host.equals(other.host)

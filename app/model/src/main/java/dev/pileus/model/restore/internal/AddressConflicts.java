@@ -1,0 +1,91 @@
+package dev.pileus.model.restore.internal;
+
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.model.plan.internal.start.ProxyListener;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Finds the MAC addresses, static IP addresses and listen ports that two instances would share.
+final class AddressConflicts {
+    /// An address, and the network within which it must be unique; empty for a MAC address.
+    private record Address(String network, String text) {}
+
+    private record Listener(ExpandedInstance owner, ProxyListener sockets) {}
+
+    private final ClusterDefinitions definitions;
+    private final Map<Address, InstanceKey> holders = new HashMap<>();
+    private final List<Listener> listeners = new ArrayList<>();
+
+    AddressConflicts(ClusterDefinitions definitions) {
+        this.definitions = definitions;
+    }
+
+    void add(ExpandedInstance instance) {
+        addresses(instance).forEach(address -> holders.putIfAbsent(address, instance.key()));
+        ProxyListener.among(instance.devices())
+                .forEach(one -> listeners.add(new Listener(instance, one)));
+    }
+
+    /// Returns a caution for each conflict with an instance that was added.
+    List<Remark> of(ExpandedInstance instance) {
+        var found = new ArrayList<Remark>();
+        var title = instance.key().title();
+        for (var address : addresses(instance)) {
+            var holder = holders.get(address);
+            if (holder != null) {
+                found.add(
+                        Remark.caution(
+                                "restore.check.address", title, address.text(), holder.title()));
+            }
+        }
+        for (var own : ProxyListener.among(instance.devices()).toList()) {
+            listeners.stream()
+                    .filter(other ->
+                            instance.member().isEmpty()
+                                    || instance.member().equals(other.owner().member()))
+                    .filter(other -> own.conflictsWith(other.sockets()))
+                    .findFirst()
+                    .ifPresent(other ->
+                            found.add(
+                                    Remark.caution(
+                                            "restore.check.port",
+                                            title,
+                                            own.text(),
+                                            other.owner().key().title())));
+        }
+        return found;
+    }
+
+    private List<Address> addresses(ExpandedInstance instance) {
+        var all = new ArrayList<Address>();
+        var home = definitions.home(instance.key().project(), ProjectFeatures.NETWORKS);
+        instance.devices()
+                .forEach((name, keys) -> {
+                    var nic = new DeviceReferences(keys);
+                    if (nic.type().equals("nic")) {
+                        var mac =
+                                keys.getOrDefault(
+                                        "hwaddr", instance.setting("volatile." + name + ".hwaddr"));
+                        all.add(new Address("", mac.toLowerCase(Locale.ROOT)));
+                        Stream.of(
+                                        (nic.get("ipv4.address") + "," + nic.get("ipv6.address"))
+                                                .split(",", -1))
+                                .flatMap(text -> IpLiterals.parse(text.strip()).stream())
+                                .forEach(ip ->
+                                        all.add(
+                                                new Address(
+                                                        home + "/" + nic.network(),
+                                                        IpLiterals.text(ip))));
+                    }
+                });
+        all.removeIf(address -> address.text().isEmpty());
+        return all;
+    }
+}
