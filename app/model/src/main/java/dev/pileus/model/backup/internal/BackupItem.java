@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.base.internal.FileNames;
+import dev.pileus.model.change.internal.DataIdentity;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -46,6 +47,16 @@ public record BackupItem(
                 .allMatch(part -> FileNames.portable(part).equals(part))) {
             throw new IllegalArgumentException("Not a path within a backup: " + file);
         }
+    }
+
+    /// Returns what the archive is a copy of.
+    public DataIdentity identity() {
+        if (instance != null) {
+            return DataIdentity.of(instance);
+        }
+        return volume == null
+                ? new DataIdentity(DataIdentity.Kind.valueOf(kind.name()), label(), uuid)
+                : DataIdentity.of(pool, volume);
     }
 
     /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.

@@ -1,0 +1,74 @@
+package dev.pileus.model.backupjob.internal;
+
+import dev.pileus.model.backup.internal.BackupManifest;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.change.internal.DataIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+
+/// The recorded backups that are still on disk, judged by the sizes of their files and by what a
+/// verification has found.
+///
+/// @param last the newest complete backup of the wanted scope
+/// @param copies for each thing, the start of the newest backup that holds it
+/// @param unanswered the folders that hang, whose backups do not count
+public record BackupInventory(
+        Optional<RecordedRun> last, Map<DataIdentity, Instant> copies, List<String> unanswered) {
+    static final BackupInventory EMPTY = new BackupInventory(Optional.empty(), Map.of(), List.of());
+
+    public BackupInventory {
+        copies = Map.copyOf(copies);
+        unanswered = List.copyOf(unanswered);
+    }
+
+    static BackupInventory take(JournalFile file, List<RecordedRun> runs, BackupScope scope) {
+        Optional<RecordedRun> last = Optional.empty();
+        var copies = new HashMap<DataIdentity, Instant>();
+        var unanswered = new ArrayList<String>();
+        for (var run : runs) {
+            if (run.backup().isEmpty() || unanswered.contains(run.folder())) {
+                continue;
+            }
+            boolean candidate =
+                    last.isEmpty()
+                            && run.result() == RecordedRun.Result.COMPLETE
+                            && run.covers(scope);
+            try {
+                var wanted =
+                        file.holdings(run.number()).stream()
+                                .filter(one -> candidate || !copies.containsKey(one.data()))
+                                .toList();
+                if ((candidate || !wanted.isEmpty()) && isIntact(run, wanted)) {
+                    wanted.forEach(one -> copies.putIfAbsent(one.data(), run.startedAt()));
+                    last = candidate ? Optional.of(run) : last;
+                }
+            } catch (TimeoutException | InvalidPathException unusable) {
+                unanswered.add(run.folder());
+            } catch (IOException | JacksonException unlisted) {
+                // A backup of unknown content does not count.
+            }
+        }
+        return new BackupInventory(last, copies, unanswered);
+    }
+
+    private static boolean isIntact(RecordedRun run, List<JournalFile.Holding> wanted)
+            throws TimeoutException {
+        var directory = Path.of(run.folder(), run.backup());
+        var checks = new ArrayList<Callable<Boolean>>();
+        checks.add(() -> Files.exists(directory.resolve(BackupManifest.FILE)));
+        wanted.forEach(
+                one -> checks.add(() -> Files.size(directory.resolve(one.file())) == one.bytes()));
+        return FolderProbe.SHARED.passes(run.folder(), checks);
+    }
+}

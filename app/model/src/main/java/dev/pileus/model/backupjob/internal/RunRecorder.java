@@ -1,0 +1,150 @@
+package dev.pileus.model.backupjob.internal;
+
+import dev.pileus.model.backup.internal.BackupDefinitions;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backupjob.internal.JournalFile.Holding;
+import dev.pileus.model.backupjob.internal.RecordedRun.Result;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.files.internal.WriterLock;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Records one run in a [BackupJournal]. Holds a file lock meanwhile, by which readers tell a
+/// running backup from a killed one. Not thread-safe.
+public final class RunRecorder implements AutoCloseable {
+    /// How many runs without a backup are remembered, of each scope and way of starting.
+    private static final int REMEMBERED = 10;
+
+    private final BackupJournal journal;
+    private Optional<WriterLock> lock = Optional.empty();
+    private RecordedRun run;
+
+    RunRecorder(
+            BackupJournal journal, Path folder, BackupScope scope, boolean scheduled, Instant now) {
+        this.journal = journal;
+        try {
+            run =
+                    journal.change(
+                                    content -> {
+                                        long number =
+                                                content.runs().isEmpty()
+                                                        ? 1
+                                                        : content.runs().getFirst().number() + 1;
+                                        lock = journal.file().lock(number);
+                                        var started =
+                                                new RecordedRun(
+                                                        number,
+                                                        now,
+                                                        folder.toAbsolutePath()
+                                                                .normalize()
+                                                                .toString(),
+                                                        scope,
+                                                        scheduled,
+                                                        Result.RUNNING,
+                                                        "",
+                                                        Map.of());
+                                        return content.withRuns(
+                                                Stream.concat(
+                                                                Stream.of(started),
+                                                                content.runs().stream())
+                                                        .toList());
+                                    })
+                            .runs()
+                            .getFirst();
+        } catch (FailedException e) {
+            lock.ifPresent(WriterLock::release);
+            throw e;
+        }
+    }
+
+    /// Records the backup that the run has written.
+    public void wrote(StoredBackup backup) {
+        journal.file().writeHoldings(run.number(), holdings(backup));
+        var lacking =
+                backup.manifest().stream()
+                        .flatMap(manifest -> manifest.omissions().stream())
+                        .filter(one -> one.reason().isFault())
+                        .map(one -> one.remark().sentences())
+                        .findFirst();
+        var deleted =
+                journal.file().read().stream()
+                        .flatMap(content -> content.runs().stream())
+                        .filter(one ->
+                                one.folder().equals(run.folder())
+                                        && Files.notExists(Path.of(one.folder(), one.backup())))
+                        .collect(Collectors.toSet());
+        end(
+                run.ended(
+                        backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,
+                        String.valueOf(backup.directory().getFileName()),
+                        lacking),
+                deleted);
+    }
+
+    /// Records a failure, unless one is recorded. A backup that was written still counts.
+    public void failed(Phrase reason) {
+        if (run.problem().isEmpty()) {
+            end(
+                    run.ended(
+                            run.backup().isEmpty() ? Result.FAILED : run.result(),
+                            run.backup(),
+                            Optional.of(reason)),
+                    Set.of());
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.ifPresent(WriterLock::release);
+    }
+
+    private void end(RecordedRun ended, Set<RecordedRun> deleted) {
+        journal.change(content -> {
+            var counts = new HashMap<List<Object>, Integer>();
+            var kept = new ArrayList<RecordedRun>();
+            for (var one : content.runs()) {
+                boolean recent =
+                        counts.merge(List.of(one.scope(), one.scheduled()), 1, Integer::sum)
+                                <= REMEMBERED;
+                if (one.number() == ended.number()) {
+                    kept.add(ended);
+                } else if (recent
+                        || one.result() == Result.RUNNING
+                        || (!one.backup().isEmpty() && !deleted.contains(one))) {
+                    kept.add(one);
+                }
+            }
+            return content.withRuns(kept);
+        });
+        run = ended;
+    }
+
+    private static List<Holding> holdings(StoredBackup backup) {
+        var definitions = backup.definitions();
+        long size = backup.directory().resolve(BackupDefinitions.FILE).toFile().length();
+        var defined =
+                Stream.concat(
+                        definitions.pools().stream()
+                                .map(pool -> DataIdentity.pool(pool.definition().name())),
+                        definitions.projects().stream()
+                                .map(project -> DataIdentity.project(project.name())));
+        return Stream.concat(
+                        backup.items().stream()
+                                .map(item ->
+                                        new Holding(item.identity(), item.file(), item.bytes())),
+                        defined.map(data -> new Holding(data, BackupDefinitions.FILE, size)))
+                .toList();
+    }
+}
