@@ -1,10 +1,10 @@
 package dev.pileus.cli.sandbox;
 
+import dev.pileus.base.internal.SandboxLocation;
 import dev.pileus.cli.base.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -148,26 +148,7 @@ public final class SandboxCommand implements Runnable {
 
     private SandboxFolder folder() {
         return new SandboxFolder(
-                Optional.ofNullable(directory)
-                        .orElseGet(
-                                () -> standard(System.getenv(), System.getProperty("user.name"))));
-    }
-
-    /// Returns the default directory. Avoids root's home, which other users cannot traverse: a
-    /// container's root is an unprivileged user on the host and could not reach its files.
-    static Path standard(Map<String, String> environment, String user) {
-        var data =
-                Optional.ofNullable(environment.get("XDG_DATA_HOME"))
-                        .filter(text -> !text.isEmpty())
-                        .map(Path::of)
-                        .orElseGet(() ->
-                                user.equals("root")
-                                        ? Path.of("/var/lib")
-                                        : Path.of(
-                                                System.getProperty("user.home"),
-                                                ".local",
-                                                "share"));
-        return data.resolve("pileus").resolve("sandbox");
+                Optional.ofNullable(directory).orElseGet(SandboxLocation::ofThisUser));
     }
 
     /// Returns a function that builds a daemon's command line from its state directory. The command

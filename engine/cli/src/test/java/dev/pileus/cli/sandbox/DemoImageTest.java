@@ -2,6 +2,7 @@ package dev.pileus.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.base.internal.SandboxLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +39,9 @@ class DemoImageTest {
 
     @Test
     void liesWhereContainersOfRootCanReachIt() {
-        assertThat(SandboxCommand.standard(Map.of(), "root"))
+        assertThat(SandboxLocation.standard(Map.of(), "root"))
                 .isEqualTo(Path.of("/var/lib/pileus/sandbox"));
-        assertThat(SandboxCommand.standard(Map.of("XDG_DATA_HOME", "/data"), "root"))
+        assertThat(SandboxLocation.standard(Map.of("XDG_DATA_HOME", "/data"), "root"))
                 .isEqualTo(Path.of("/data/pileus/sandbox"));
     }
 
