@@ -1,13 +1,13 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.HealthChecks;
-import dev.pileus.model.health.MuteBook;
-import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.connections.CommandLineLogin;
+import dev.pileus.model.fleet.internal.ClusterCheck;
+import dev.pileus.model.fleet.internal.Fleet;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.internal.SubstitutingWriter;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "check",
         description = {
-            "Checks the health of a cluster.",
+            "Checks the health of a cluster, or of all.",
             "Exits with 0 if it is fine, 1 for warnings, 2 for errors, and 3 if it could not be checked."
         },
         exitCodeOnInvalidInput = CheckResult.UNKNOWN,
@@ -34,6 +34,12 @@ final class CheckCommand extends ConsoleCommand {
     @Mixin private final ConnectOptions connect = new ConnectOptions();
 
     @Option(
+            names = "--all",
+            description =
+                    "check all saved connections, remotes and a running sandbox; 3 outranks 1")
+    boolean all;
+
+    @Option(
             names = "--format",
             paramLabel = "text|json|junit|prometheus",
             description = "the format of the output (text)")
@@ -47,13 +53,17 @@ final class CheckCommand extends ConsoleCommand {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "give up after so many seconds (else: when the requests time out)")
+            description =
+                    "give up after so many seconds (else: when the requests time out; --all: 120)")
     long timeout;
 
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         if (timeout < 0) {
             throw new CommandFailure(Phrase.of("command.check.negative"));
+        }
+        if (all) {
+            return print(invocation, checkAll(invocation));
         }
         return print(invocation, timeout == 0 ? check(invocation) : checkInTime(invocation));
     }
@@ -64,46 +74,55 @@ final class CheckCommand extends ConsoleCommand {
         if (format != Format.TEXT) {
             invocation.warn(failure.words());
         }
-        return print(
-                invocation,
-                CheckResult.failed(target(), invocation.clock().instant(), failure.words()));
+        var result =
+                CheckResult.failed(
+                        all ? "" : target(), invocation.clock().instant(), failure.words());
+        return all
+                ? print(invocation, new FleetResult(List.of(), Optional.of(result)))
+                : print(invocation, result);
     }
 
     private CheckResult check(Invocation invocation) throws InterruptedException {
         try (var cluster = connect.openToRead(invocation)) {
-            var report =
-                    HealthChecks.assess(
+            var check =
+                    ClusterCheck.run(
                             cluster.connection(),
-                            image ->
-                                    cluster.hosts(invocation)
-                                            .inform(
-                                                    image,
-                                                    HostServices.witness(image).stream().toList()),
+                            invocation.directory(),
+                            ignoreMutes,
                             invocation.clock());
-            if (ignoreMutes) {
-                return new CheckResult(target(), report);
-            }
-            var mutes = MuteBook.of(invocation.directory(), cluster.connection());
-            var remaining = mutes.applyTo(report);
-            mutes.notice().ifPresent(invocation::warn);
-            return new CheckResult(target(), remaining);
+            check.notice().ifPresent(invocation::warn);
+            return new CheckResult(target(), check.assessment());
         }
     }
 
     private CheckResult checkInTime(Invocation invocation) throws InterruptedException {
-        var work = new FutureTask<>(() -> check(invocation));
-        Thread.ofVirtual().name("check").start(work);
         try {
-            return work.get(timeout, TimeUnit.SECONDS);
+            return ClusterCheck.within(Duration.ofSeconds(timeout), () -> check(invocation));
         } catch (TimeoutException late) {
             throw new CommandFailure(Phrase.of("command.check.late", timeout));
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(failed.getCause());
-        } finally {
-            work.cancel(true);
         }
+    }
+
+    private FleetResult checkAll(Invocation invocation) throws InterruptedException {
+        if (connect.concernsOneCluster()) {
+            throw new CommandFailure(Phrase.of("fleet.command.conflict"));
+        }
+        var book = ConnectOptions.book(invocation);
+        var connector = ConnectOptions.connector(invocation, book);
+        var fleet = new Fleet(book, connector, invocation.clock());
+        var environment = invocation.environment();
+        var entries = fleet.entries(environment.remotes().get(), environment.sandbox().get());
+        if (entries.isEmpty()) {
+            throw new CommandFailure(Phrase.of("fleet.none"));
+        }
+        connect.unlock(new CommandLineLogin(connector, book), entries);
+        var reports =
+                fleet.checkAll(
+                        entries,
+                        timeout == 0 ? Fleet.TIME_LIMIT : Duration.ofSeconds(timeout),
+                        ignoreMutes);
+        reports.forEach(report -> report.notice().ifPresent(invocation::warn));
+        return new FleetResult(reports, Optional.empty());
     }
 
     private String target() {
@@ -118,6 +137,18 @@ final class CheckCommand extends ConsoleCommand {
                     SubstitutingWriter.json(invocation.out()).print(CheckJson.of(result, messages));
             case JUNIT -> invocation.out().print(CheckJunit.of(result, messages));
             case PROMETHEUS -> invocation.out().print(CheckMetrics.of(result));
+        }
+        return result.status();
+    }
+
+    private int print(Invocation invocation, FleetResult result) {
+        var messages = invocation.messages();
+        switch (format) {
+            case TEXT -> CheckText.lines(result, messages).forEach(invocation::println);
+            case JSON ->
+                    SubstitutingWriter.json(invocation.out()).print(CheckJson.of(result, messages));
+            case JUNIT -> invocation.out().print(CheckJunit.of(result.results(), messages));
+            case PROMETHEUS -> invocation.out().print(CheckMetrics.of(result.results()));
         }
         return result.status();
     }

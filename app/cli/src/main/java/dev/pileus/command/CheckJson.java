@@ -4,8 +4,11 @@ import dev.pileus.api.Json;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Formats a health report as one line of JSON. Scripts rely on this shape: a change needs a new
 /// version.
@@ -21,6 +24,42 @@ final class CheckJson {
 
     static String of(CheckResult result, Messages messages) {
         var document = Json.mapper().createObjectNode().put("version", VERSION);
+        addChecks(result, document, messages);
+        return line(document);
+    }
+
+    static String of(FleetResult result, Messages messages) {
+        var document =
+                Json.mapper()
+                        .createObjectNode()
+                        .put("version", VERSION)
+                        .put("status", result.status());
+        result.error().ifPresent(reason -> document.put("error", messages.text(reason)));
+        var clusters = document.putArray("clusters");
+        for (var report : result.reports()) {
+            var one = FleetResult.resultOf(report);
+            var facts = report.summary().facts();
+            var cluster =
+                    clusters.addObject().put("name", one.target()).put("status", one.status());
+            report.unknownSince().ifPresent(since -> cluster.put("unknown_since", seconds(since)));
+            if (!facts.version().isEmpty()) {
+                cluster.put("server", facts.version());
+            }
+            facts.members()
+                    .ifPresent(count ->
+                            cluster.put("members", count.total())
+                                    .put("members_answering", count.answering()));
+            facts.instances().ifPresent(count -> cluster.put("instances", count));
+            addChecks(one, cluster, messages);
+        }
+        return line(document);
+    }
+
+    private static String seconds(Instant moment) {
+        return moment.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static void addChecks(CheckResult result, ObjectNode document, Messages messages) {
         var findings = document.putArray("findings");
         for (var finding : result.report().findings()) {
             findings.addObject()
@@ -39,6 +78,9 @@ final class CheckJson {
                 false,
                 unchecked,
                 messages);
+    }
+
+    private static String line(ObjectNode document) {
         // Escapes DEL and the C1 control characters, which JSON permits in strings; the values stay
         // the same.
         return Printable.line(Json.mapper().writeValueAsString(document)) + "\n";

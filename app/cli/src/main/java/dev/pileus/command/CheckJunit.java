@@ -8,6 +8,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Formats a health report as JUnit XML. Errors and warnings are failures, a check that could not
@@ -16,19 +18,61 @@ final class CheckJunit {
     /// Matches what a shell on Windows would damage in redirected output.
     private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
 
+    private static final String CLASS_NAME = "pileus.check";
+
     private final Messages messages;
+    private final String className;
     private final StringBuilder cases = new StringBuilder();
     private int tests;
 
-    private CheckJunit(Messages messages) {
+    private CheckJunit(Messages messages, String className) {
         this.messages = messages;
+        this.className = className;
     }
 
     static String of(CheckResult result, Messages messages) {
-        return new CheckJunit(messages).document(result);
+        return document(List.of(result), _ -> CLASS_NAME, messages);
     }
 
-    private String document(CheckResult result) {
+    /// Formats one suite for each cluster. The class names differ, since readers merge test cases
+    /// of the same class and name.
+    static String of(List<CheckResult> results, Messages messages) {
+        return document(
+                results,
+                cluster -> cluster.isEmpty() ? CLASS_NAME : CLASS_NAME + "." + cluster,
+                messages);
+    }
+
+    private static String document(
+            List<CheckResult> results, UnaryOperator<String> className, Messages messages) {
+        var suites = new StringBuilder();
+        int tests = 0;
+        for (var result : results) {
+            var writer = new CheckJunit(messages, className.apply(result.target()));
+            suites.append(writer.suite(result));
+            tests += writer.tests;
+        }
+        return """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <testsuites %s>
+        %s</testsuites>
+        """
+                .formatted(counts(tests, results), suites);
+    }
+
+    private static String counts(int tests, List<CheckResult> results) {
+        var reports = results.stream().map(CheckResult::report).toList();
+        return "tests=\"%s\" failures=\"%s\" errors=\"%s\""
+                .formatted(
+                        tests,
+                        reports.stream()
+                                .mapToInt(one ->
+                                        one.count(Severity.ERROR) + one.count(Severity.WARNING))
+                                .sum(),
+                        reports.stream().mapToInt(one -> one.unchecked().size()).sum());
+    }
+
+    private String suite(CheckResult result) {
         var report = result.report();
         report.findings().forEach(one -> add(one.code(), one.subject(), body(one)));
         report.unchecked()
@@ -51,23 +95,12 @@ final class CheckJunit {
                             finding.headline());
             add(finding.code(), finding.subject(), skipped(reason));
         }
-        var counts =
-                "tests=\""
-                        + tests
-                        + "\" failures=\""
-                        + (report.count(Severity.ERROR) + report.count(Severity.WARNING))
-                        + "\" errors=\""
-                        + report.unchecked().size()
-                        + "\"";
         return """
-        <?xml version="1.0" encoding="UTF-8"?>
-        <testsuites %1$s>
           <testsuite name="%2$s" %1$s skipped="%3$s" timestamp="%4$s">
         %5$s  </testsuite>
-        </testsuites>
         """
                 .formatted(
-                        counts,
+                        counts(tests, List.of(result)),
                         escape(("pileus check " + result.target()).strip()),
                         report.notApplicable().size() + report.muted().size(),
                         DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
@@ -91,7 +124,7 @@ final class CheckJunit {
 
     private void add(CheckId code, String subject, String body) {
         tests++;
-        cases.append("    <testcase classname=\"pileus.check\" name=\"")
+        cases.append("    <testcase classname=\"" + escape(className) + "\" name=\"")
                 .append(escape((code + " " + subject).strip()))
                 .append(body.isEmpty() ? "\"/>\n" : "\">" + body + "</testcase>\n");
     }

@@ -2,7 +2,9 @@ package dev.pileus.command;
 
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.Severity;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,7 +13,9 @@ import java.util.stream.Stream;
 final class CheckMetrics {
     private static final String PREFIX = "pileus_check_";
 
-    private final StringBuilder text = new StringBuilder();
+    /// The text of each gauge for all clusters, since its samples must stand together.
+    private final Map<String, StringBuilder> gauges;
+
     private final String cluster;
 
     /// One sample of a Prometheus gauge.
@@ -19,15 +23,22 @@ final class CheckMetrics {
     /// @param labels the formatted labels, each with a leading comma
     private record Sample(String labels, long value) {}
 
-    private CheckMetrics(String target) {
-        cluster = "cluster=" + quoted(target);
+    private CheckMetrics(String target, Map<String, StringBuilder> gauges) {
+        this.cluster = "cluster=" + quoted(target);
+        this.gauges = gauges;
     }
 
     static String of(CheckResult result) {
-        return new CheckMetrics(result.target()).document(result);
+        return of(List.of(result));
     }
 
-    private String document(CheckResult result) {
+    static String of(List<CheckResult> results) {
+        var gauges = new LinkedHashMap<String, StringBuilder>();
+        results.forEach(result -> new CheckMetrics(result.target(), gauges).add(result));
+        return String.join("", gauges.values());
+    }
+
+    private void add(CheckResult result) {
         var report = result.report();
         gauge("status", "0 fine, 1 warnings, 2 errors, 3 could not check.", result.status());
         gauge("up", "Whether the cluster could be read.", result.isReached() ? 1 : 0);
@@ -69,7 +80,6 @@ final class CheckMetrics {
                 "1 for each check that does not apply to this server.",
                 report.notApplicable().stream()
                         .map(one -> new Sample(label("code", one.code().name()), 1)));
-        return text.toString();
     }
 
     private void gauge(String name, String help, long value) {
@@ -79,8 +89,8 @@ final class CheckMetrics {
     /// Appends a gauge without duplicate samples, for which a collector would reject the whole
     /// file.
     private void gauge(String name, String help, Stream<Sample> samples) {
-        text.append("# HELP " + PREFIX + name + " " + help + "\n");
-        text.append("# TYPE " + PREFIX + name + " gauge\n");
+        var header = "# HELP %1$s %2$s\n# TYPE %1$s gauge\n".formatted(PREFIX + name, help);
+        var text = gauges.computeIfAbsent(name, _ -> new StringBuilder(header));
         samples.distinct()
                 .forEach(one ->
                         text.append(

@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
+import dev.pileus.model.fleet.internal.ClusterCheck;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
-import java.util.List;
 
 /// What `pileus check` prints, in any format.
 ///
@@ -15,14 +15,7 @@ record CheckResult(String target, Assessment report) {
 
     /// Returns the result for a cluster that could not be checked at all.
     static CheckResult failed(String target, Instant at, Phrase reason) {
-        var unchecked =
-                HealthChecks.ids().stream()
-                        .map(code -> new Assessment.Skipped(code, reason))
-                        .toList();
-        return new CheckResult(
-                target,
-                new Assessment(
-                        at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of()));
+        return new CheckResult(target, ClusterCheck.unchecked(at, reason));
     }
 
     /// Returns the exit status, as monitoring plugins use it.

@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.fleet.internal.FleetColumn;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
@@ -11,6 +12,32 @@ import java.util.List;
 /// systems show only that line.
 final class CheckText {
     private CheckText() {}
+
+    /// Formats the summary, a line for each cluster, and then each cluster's report.
+    static List<String> lines(FleetResult result, Messages messages) {
+        var lines = new ArrayList<>(List.of(messages.text(result.headline())));
+        var details = new ArrayList<String>();
+        for (var report : result.reports()) {
+            var row = report.summary();
+            lines.add(
+                    Printable.line(
+                            row.entry().name() + ": " + messages.text(row.finding().headline())));
+            details.add("");
+            details.add("== " + Printable.line(row.entry().name()) + " ==");
+            for (var column : FleetColumn.values()) {
+                column.of(row)
+                        .ifPresent(value ->
+                                details.add(
+                                        Printable.line(
+                                                messages.text(column.title())
+                                                        + ": "
+                                                        + messages.text(value))));
+            }
+            details.addAll(lines(FleetResult.resultOf(report), messages));
+        }
+        lines.addAll(details);
+        return lines;
+    }
 
     static List<String> lines(CheckResult result, Messages messages) {
         var report = result.report();

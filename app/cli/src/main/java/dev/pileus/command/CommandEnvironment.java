@@ -7,6 +7,7 @@ import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.internal.Browser;
+import dev.pileus.model.fleet.internal.RunningSandbox;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.internal.SubstitutingWriter;
 import java.io.BufferedReader;
@@ -29,12 +30,14 @@ import java.util.function.Supplier;
 ///
 /// @param directory the console's configuration directory, shared with the window
 /// @param remotes reads the remotes of the `incus` and `lxc` clients
+/// @param sandbox finds the socket of the running sandbox
 /// @param language used without `--lang`
 /// @param keyboard the user's answers; empty unless both input and output are a terminal
 /// @param browser shows a web page, if it can
 public record CommandEnvironment(
         Path directory,
         Supplier<FoundRemotes> remotes,
+        Supplier<Optional<Path>> sandbox,
         Clock clock,
         Language language,
         PrintWriter out,
@@ -51,6 +54,7 @@ public record CommandEnvironment(
         return new CommandEnvironment(
                 ConfigDirectory.ofThisUser(),
                 () -> FoundRemotes.in(ClientEnvironment.real()),
+                RunningSandbox::ofThisUser,
                 Clock.system(ZoneId.systemDefault()),
                 Language.closestTo(Locale.getDefault()),
                 SubstitutingWriter.text(new FileOutputStream(FileDescriptor.out), charset),

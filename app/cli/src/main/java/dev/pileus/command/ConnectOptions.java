@@ -11,6 +11,7 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.fleet.internal.FleetEntry;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -18,7 +19,9 @@ import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -88,6 +91,29 @@ public final class ConnectOptions {
         var connection = cluster.connection();
         connection.mark(new ConnectionMark(connection.mark().purpose(), true));
         return cluster;
+    }
+
+    boolean concernsOneCluster() {
+        return target != null || token != null || via.isGiven();
+    }
+
+    /// Unlocks the client keys that `--passphrase-file` fits, if it is given.
+    void unlock(CommandLineLogin login, List<FleetEntry> entries) {
+        if (passphraseFile == null) {
+            return;
+        }
+        var connections =
+                entries.stream()
+                        .flatMap(entry ->
+                                entry instanceof FleetEntry.Usable usable
+                                        ? Stream.of(usable.connection())
+                                        : Stream.empty())
+                        .toList();
+        try {
+            login.unlockAll(connections, passphraseFile);
+        } catch (CommandLineLogin.LoginException failed) {
+            throw new CommandFailure(failed.words());
+        }
     }
 
     private Target required() {

@@ -20,6 +20,10 @@ final class RouteOption {
                     "go through the bastion ssh://USER@HOST or a proxy URL, or direct; saved with a token or login")
     private @Nullable Route route;
 
+    boolean isGiven() {
+        return route != null;
+    }
+
     /// Returns a connector that resolves an address to the cluster behind this route.
     Connector resolving(Connector connector) {
         return route == null ? connector : connector.via(route);

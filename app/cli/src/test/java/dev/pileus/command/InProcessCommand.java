@@ -57,6 +57,7 @@ public record InProcessCommand(
                         new CommandEnvironment(
                                 directory,
                                 () -> remotes,
+                                Optional::empty,
                                 clock,
                                 Language.ENGLISH,
                                 new PrintWriter(out),

@@ -6,6 +6,7 @@ import dev.pileus.trust.IdentityException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Opens a connection with the trust token and the passphrase file of a command line. Blocks.
@@ -26,21 +27,35 @@ public final class CommandLineLogin {
             SavedConnection connection, Optional<String> token, Optional<Path> passphraseFile)
             throws LoginException {
         if (passphraseFile.isPresent()) {
-            unlock(connection, passphraseFile.get());
+            try {
+                connector.unlock(connection, passphrase(passphraseFile.get()));
+            } catch (IdentityException unusable) {
+                throw new LoginException(
+                        Phrase.of("opening.identity", String.valueOf(unusable.getMessage())));
+            }
         }
         return token.isPresent()
                 ? openWithToken(connection, token.get())
                 : connector.open(connection);
     }
 
-    /// Decrypts the connection's key with the first line of a file.
-    private void unlock(SavedConnection connection, Path file) throws LoginException {
+    /// Decrypts those keys that the passphrase fits. Reads the file once, as it may be a pipe. Not
+    /// API.
+    public void unlockAll(List<SavedConnection> connections, Path file) throws LoginException {
+        var passphrase = passphrase(file);
+        for (var connection : connections) {
+            try {
+                connector.unlock(connection, passphrase.clone());
+            } catch (IdentityException unfit) {
+                // Opening this connection reports its key.
+            }
+        }
+    }
+
+    private static char[] passphrase(Path file) throws LoginException {
         try {
-            connector.unlock(
-                    connection, TextEncoding.firstLine(Files.newInputStream(file)).toCharArray());
-        } catch (IdentityException unusable) {
-            throw new LoginException(
-                    Phrase.of("opening.identity", String.valueOf(unusable.getMessage())));
+            return TextEncoding.firstLine(Files.newInputStream(file)).toCharArray();
+
         } catch (IOException unreadable) {
             throw new LoginException(Phrase.of("opening.passphraseFile", file.toString()));
         }

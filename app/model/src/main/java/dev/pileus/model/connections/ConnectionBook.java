@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -64,6 +66,20 @@ public final class ConnectionBook {
                                         ConnectionEntry.fault(entry).stream(),
                                         MarkEntry.notices(entry)));
         return Stream.concat(damaged.stream(), ofEntries).toList();
+    }
+
+    /// Returns why entries cannot be used, by their names or else by that of the file. Not API.
+    public synchronized Map<String, Phrase> faults() {
+        var faults = new LinkedHashMap<String, Phrase>();
+        var fileName = String.valueOf(file.file.getFileName());
+        setAside.ifPresent(
+                copy -> faults.put(fileName, Phrase.of("connect.damaged", copy.toString())));
+        for (var entry : entries) {
+            var name = ConnectionEntry.name(entry);
+            ConnectionEntry.fault(entry)
+                    .ifPresent(fault -> faults.put(name.isBlank() ? fileName : name, fault));
+        }
+        return faults;
     }
 
     /// Returns why the entry with this name cannot be used; empty if it can, or does not exist.

@@ -59,6 +59,11 @@ public final class ConnectionNames {
                 && !isOnAnotherNetwork(one, other, book.route(other));
     }
 
+    /// Returns whether a saved connection leads to the same cluster. Not API.
+    public boolean isSaved(SavedConnection connection) {
+        return book.connections().stream().anyMatch(saved -> isSameCluster(saved, connection));
+    }
+
     /// Returns the saved connection with this name if it belongs to another cluster.
     public Optional<SavedConnection> takenBy(String name, SavedConnection connection) {
         return book.named(name.strip())

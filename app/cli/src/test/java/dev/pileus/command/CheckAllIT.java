@@ -1,0 +1,133 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.api.Json;
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.OwnCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.SshBastion;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/// `pileus check --all` on real clusters that work, die and hang.
+@RealIncus
+class CheckAllIT {
+    @TempDir private Path home;
+
+    @Test
+    void reportsEachClusterWhateverTheOthersDo(@OwnCluster("m1") IncusCluster tokyo)
+            throws Exception {
+        var book = ConnectionBook.in(home);
+        try (var osaka = IncusCluster.start(ClusterOptions.size(1));
+                var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            trust(tokyo, "tokyo", "direct");
+            trust(osaka, "osaka", "direct");
+            book.save(at("again", "unix:" + tokyo.socket("m1")));
+            assertThat(check(0).findValuesAsString("name")).containsExactly("tokyo", "osaka");
+
+            tokyo.client("config", "set", "core.metrics_authentication=false");
+            var alone = InProcessCommand.in(home).run("check", "--connect=tokyo", "--format=json");
+            assertThat(check(1).at("/0/findings"))
+                    .isEqualTo(Json.mapper().readTree(alone.out()).get("findings"));
+
+            osaka.killDaemon("m1");
+            book.save(at("silent", "127.0.0.1:" + silent.getLocalPort()));
+            var clusters = check(3);
+            assertThat(clusters.findValuesAsString("status")).containsExactly("1", "3", "3");
+            assertThat(clusters.get(1).toString())
+                    .contains("unknown_since", "Incus 7")
+                    .doesNotContain("\"members\"");
+            assertThat(clusters.at("/0/members_answering").asInt()).isOne();
+
+            book.remove("silent");
+            osaka.startDaemon("m1");
+            osaka.awaitOnline();
+            assertThat(check(1).findValues("unknown_since")).isEmpty();
+        }
+    }
+
+    @Test
+    void aRestrictedClientIsNeverFine(@OwnCluster("m1") IncusCluster cluster) {
+        var token =
+                cluster.client(
+                        "config",
+                        "trust",
+                        "add",
+                        "ann",
+                        "-q",
+                        "--restricted",
+                        "--projects=default");
+        InProcessCommand.in(home)
+                .run("check", "--connect", cluster.member("m1").hostAndPort(), "--token", token);
+
+        assertThat(check(3).get(0).propertyNames())
+                .contains("server")
+                .doesNotContain("instances", "unknown_since");
+    }
+
+    @Test
+    void closesItsTunnelsAlsoWhenTheBastionHangs() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1).inNamespaces());
+                var bastion = new SshBastion(cluster)) {
+            trust(cluster, "far", "ssh://" + SshBastion.HOST);
+            assertThat(InProcessCommand.in(home).run("check", "--all").out())
+                    .contains("far: Healthy", "through ssh bastion.test");
+            await().atMost(Duration.ofMinutes(1)).until(() -> bastion.clients().isEmpty());
+
+            bastion.unplug();
+            assertThat(InProcessCommand.in(home).run("check", "--all", "--timeout=2").out())
+                    .contains("far: Unknown since", "did not finish within 2 s");
+            await().atMost(Duration.ofMinutes(1)).until(() -> bastion.clients().isEmpty());
+
+            ConnectionBook.in(home).save(at("near", "unix:" + cluster.socket("m1")));
+            assertThat(check(3).findValuesAsString("status")).containsExactly("3", "0");
+        }
+    }
+
+    private void trust(RealCluster cluster, String name, String route) throws IOException {
+        var address = cluster.member("m1").hostAndPort();
+        ConnectionBook.in(home).save(at(name, address));
+        var result =
+                InProcessCommand.in(home)
+                        .run(
+                                "check",
+                                "--connect",
+                                name,
+                                "--via",
+                                route,
+                                "--token",
+                                cluster.issueTrustToken("cli"));
+        assertThat(result.status()).as("%s", result).isZero();
+    }
+
+    private JsonNode check(int status) {
+        var result = InProcessCommand.in(home).run("check", "--all", "--format=json");
+        assertThat(result.status()).as("%s", result).isEqualTo(status);
+        return Json.mapper().readTree(result.out()).get("clusters");
+    }
+
+    private static SavedConnection at(String name, String address) {
+        return new SavedConnection(
+                name,
+                List.of(Endpoint.parse(address)),
+                Optional.empty(),
+                new IdentityChoice.Own(),
+                "");
+    }
+}
