@@ -11,6 +11,7 @@ import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.elsewhere.OtherClusters;
+import dev.pileus.desktop.fleet.FleetWorkflow;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.ConsoleActions;
 import dev.pileus.desktop.sandbox.SandboxStart;
@@ -170,6 +171,7 @@ final class Console {
         }
         options.size().ifPresentOrElse(window::open, window::open);
         connections.start();
+        new FleetWorkflow(shell, tasks, services, connections).offer(lifetime);
         nearby.offerBuild(lifetime, connections::open);
         settings.setAside()
                 .map(copy -> Phrase.of("connect.damagedSettings", copy.toString()))

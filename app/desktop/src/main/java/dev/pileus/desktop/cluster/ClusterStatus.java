@@ -9,6 +9,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.fleet.internal.FleetFacts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.internal.OwnWork;
@@ -69,10 +70,7 @@ public final class ClusterStatus {
     }
 
     private static Phrase detail(ClusterImage image) {
-        var server = image.server();
-        var version =
-                server.environment().serverVersion().replaceFirst("(-SNAPSHOT)?(\\+.*)?$", "");
-        var product = (server.product().title() + " " + version).strip();
+        var product = FleetFacts.version(image.server());
         return image.members().isEmpty()
                 ? Phrase.of("status.cluster.single", product)
                 : Phrase.of("status.cluster", product, image.members().size());

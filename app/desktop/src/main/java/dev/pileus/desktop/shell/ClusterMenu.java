@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 final class ClusterMenu {
     /// ID prefixes of the actions in this menu; all other actions work within a cluster.
     private static final Set<String> ABOUT_CLUSTERS =
-            Set.of("connect", "token", "sandbox", "cloud", "cluster", "planfile");
+            Set.of("connect", "fleet", "token", "sandbox", "cloud", "cluster", "planfile");
 
     private final Shell shell;
     private final Messages messages;
@@ -56,6 +56,7 @@ final class ClusterMenu {
         }
         for (var way : ways) {
             var item = new MenuItem(null, line(Icons.of(way.icon()), label(way.title())));
+            item.setId("picker-" + way.id().replace('.', '-'));
             item.setOnAction(_ -> shell.perform(way, new Entity.Console()));
             menu.getItems().add(item);
         }

@@ -14,6 +14,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public enum Screens {
     ACTIVITY_PANE,
     CONNECT_SAVED,
+    FLEET_LIST,
     HEALTH_VIEW,
     INSPECTOR_INSTANCE,
     INSPECTOR_MEMBER,

@@ -40,7 +40,8 @@ final class ClusterPicker {
     List<ClusterEntry> all() {
         var saved = book.connections().stream().map(ClusterPicker::saved);
         var found =
-                offers().filter(offer -> !isSaved(offer.connection())).map(ClusterPicker::found);
+                offers().filter(offer -> !new ConnectionNames(book).isSaved(offer.connection()))
+                        .map(ClusterPicker::found);
         return Stream.concat(saved, found).toList();
     }
 
@@ -74,10 +75,6 @@ final class ClusterPicker {
 
     private Stream<Offer> offers() {
         return remotes.found().get().stream().flatMap(found -> found.offers().stream());
-    }
-
-    private boolean isSaved(SavedConnection connection) {
-        return book.connections().stream().anyMatch(saved -> sameServer(saved, connection));
     }
 
     private boolean sameServer(SavedConnection one, SavedConnection other) {

@@ -11,6 +11,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.fleet.internal.RunningSandbox;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 ///
 /// @param remotes reads the remotes of the stock clients; performs file I/O
 /// @param imageRemotes reads their image remotes; performs file I/O
+/// @param sandbox finds the socket of the running sandbox; performs file I/O
 /// @param self this console's name in the servers' trust stores
 public record ConnectServices(
         Connector connector,
@@ -34,6 +36,7 @@ public record ConnectServices(
         OwnIdentity own,
         Supplier<FoundRemotes> remotes,
         Supplier<List<ImageRemote>> imageRemotes,
+        Supplier<Optional<Path>> sandbox,
         InstantSource time,
         String self) {
     /// Creates the services for a configuration directory, with the remotes of this machine.
@@ -41,7 +44,8 @@ public record ConnectServices(
     /// @param directory of the console's configuration; need not exist
     public static ConnectServices in(Path directory, InstantSource time) throws IOException {
         return in(directory, time, () -> FoundRemotes.in(ClientEnvironment.real()))
-                .withImageRemotes(() -> FoundRemotes.imageRemotesIn(ClientEnvironment.real()));
+                .withImageRemotes(() -> FoundRemotes.imageRemotesIn(ClientEnvironment.real()))
+                .withSandbox(RunningSandbox::ofThisUser);
     }
 
     /// Creates the services for a configuration directory, with the given source of remotes.
@@ -52,11 +56,22 @@ public record ConnectServices(
         var own =
                 new OwnIdentity(directory, new ClientCertificates(time, new SecureRandom()), self);
         return new ConnectServices(
-                new Connector(book, remotes, own, time), book, own, remotes, List::of, time, self);
+                new Connector(book, remotes, own, time),
+                book,
+                own,
+                remotes,
+                List::of,
+                Optional::empty,
+                time,
+                self);
     }
 
     public ConnectServices withImageRemotes(Supplier<List<ImageRemote>> source) {
-        return new ConnectServices(connector, book, own, remotes, source, time, self);
+        return new ConnectServices(connector, book, own, remotes, source, sandbox, time, self);
+    }
+
+    private ConnectServices withSandbox(Supplier<Optional<Path>> source) {
+        return new ConnectServices(connector, book, own, remotes, imageRemotes, source, time, self);
     }
 
     /// Returns the connector for a route that the user has chosen, or else for the saved routes.

@@ -164,6 +164,17 @@ public final class Connections {
                 failed -> LOG.warn("Addresses of {} were not saved", entry.name(), failed));
     }
 
+    /// Returns whether the window shows the cluster of this connection.
+    public boolean isOpen(SavedConnection connection) {
+        var entry = picker.entry(connection);
+        return picker.connection(entry).equals(Optional.of(connection))
+                && shell.clusters()
+                        .open()
+                        .get()
+                        .filter(open -> open.id().equals(entry.id()))
+                        .isPresent();
+    }
+
     boolean isAsking() {
         return wizard.isRunning();
     }
@@ -247,7 +258,8 @@ public final class Connections {
         picker.connection(entry).ifPresent(this::switchTo);
     }
 
-    void switchTo(SavedConnection connection) {
+    /// Opens a connection, and asks for what it lacks, such as a login or a passphrase.
+    public void switchTo(SavedConnection connection) {
         switchVia(connection, services.connector().route(connection));
     }
 

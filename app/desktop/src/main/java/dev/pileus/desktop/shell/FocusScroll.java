@@ -1,4 +1,4 @@
-package dev.pileus.desktop.cloud;
+package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import javafx.scene.Node;
@@ -6,10 +6,10 @@ import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
 
 /// Scrolls the focused control of a page into sight, in every scroll pane around it.
-final class FocusScroll {
+public final class FocusScroll {
     private FocusScroll() {}
 
-    static void follow(Node page, Lifetime shown) {
+    public static void follow(Node page, Lifetime shown) {
         var owner = page.sceneProperty().flatMap(Scene::focusOwnerProperty);
         var following =
                 owner.subscribe((_, focused) -> {
