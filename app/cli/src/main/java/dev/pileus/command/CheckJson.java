@@ -50,6 +50,12 @@ final class CheckJson {
                             cluster.put("members", count.total())
                                     .put("members_answering", count.answering()));
             facts.instances().ifPresent(count -> cluster.put("instances", count));
+            facts.backup()
+                    .ifPresent(last ->
+                            cluster.put(
+                                            "last_backup",
+                                            last.startedAt().map(CheckJson::seconds).orElse(null))
+                                    .put("last_backup_narrowed", last.narrowed()));
             addChecks(one, cluster, messages);
         }
         return line(document);

@@ -74,6 +74,13 @@ public record BackupJournals(Path configuration) {
         return only(one -> one.certificates().contains(fingerprint));
     }
 
+    /// Finds the journal of a cluster that cannot be asked. Requires the connection's name as well
+    /// as the fingerprint, since clusters may share a wildcard certificate.
+    public Optional<BackupJournal> seenAs(String connection, String fingerprint) {
+        return only(one ->
+                one.connections().contains(connection) && one.certificates().contains(fingerprint));
+    }
+
     /// Finds the journal that a schedule names.
     public Optional<BackupJournal> withId(String id) {
         return Optional.of(id)

@@ -1,5 +1,6 @@
 package dev.pileus.model.fleet.internal;
 
+import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
@@ -43,7 +44,9 @@ public record ClusterCheck(
         var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
         var image =
                 RollingRunner.hosts(connection, directory, time)
-                        .inform(read, HostServices.witness(read).stream().toList());
+                        .inform(
+                                BackupStatus.inform(read, directory, connection),
+                                HostServices.witness(read).stream().toList());
         var all =
                 HealthChecks.assess(
                         api, image, CephSurvey.take(connection.cephServices(), image, time), time);

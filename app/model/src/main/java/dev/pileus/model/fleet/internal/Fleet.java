@@ -1,6 +1,8 @@
 package dev.pileus.model.fleet.internal;
 
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.backupjob.internal.BackupJournal;
+import dev.pileus.model.backupjob.internal.BackupJournals;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
@@ -10,6 +12,7 @@ import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,11 +155,29 @@ public final class Fleet {
         }
     }
 
+    private Optional<LastBackup> lastBackup(FleetEntry entry, FleetFacts last) {
+        if (!(entry instanceof FleetEntry.Usable(_, var connection, _))) {
+            return Optional.empty();
+        }
+        return Optional.of(last.certificate())
+                .filter(seen -> !seen.isEmpty())
+                .or(() -> connection.pin().map(Fingerprint::hex))
+                .flatMap(certificate ->
+                        new BackupJournals(book.directory()).seenAs(connection.name(), certificate))
+                .map(BackupJournal::status)
+                .flatMap(LastBackup::of);
+    }
+
     private Report unknown(FleetEntry entry, Instant start, UnknownReason reason) {
         var last = cache.read(entry);
         var since = last.unknownSince().filter(start::isAfter).orElse(start);
         return new Report(
-                ClusterSummary.unknown(entry, start, since, reason, last.facts()),
+                ClusterSummary.unknown(
+                        entry,
+                        start,
+                        since,
+                        reason,
+                        last.facts().with(lastBackup(entry, last.facts()))),
                 ClusterCheck.unchecked(start, reason.detail()),
                 Optional.of(since),
                 Optional.empty());

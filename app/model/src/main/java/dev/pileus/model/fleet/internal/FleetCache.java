@@ -46,7 +46,8 @@ final class FleetCache {
     }
 
     void write(FleetEntry entry, FleetFacts facts, Optional<Instant> unknownSince) {
-        if (read(entry).equals(new LastSeen(facts.withoutCounts(), unknownSince))) {
+        if (read(entry)
+                .equals(new LastSeen(facts.withoutCounts().with(Optional.empty()), unknownSince))) {
             return;
         }
         var document =

@@ -9,6 +9,7 @@ public enum FleetColumn {
     MEMBERS,
     INSTANCES,
     VERSION,
+    BACKUP,
     ACCESS;
 
     public Phrase title() {
@@ -31,6 +32,7 @@ public enum FleetColumn {
                     Optional.of(facts.version())
                             .filter(text -> !text.isEmpty())
                             .map(Phrase::verbatim);
+            case BACKUP -> facts.backup().map(last -> last.words(row.checkedAt()));
             case ACCESS ->
                     row.entry() instanceof FleetEntry.Usable usable
                             ? Optional.of(usable.access())

@@ -1,6 +1,8 @@
 package dev.pileus.model.fleet.internal;
 
 import dev.pileus.api.Server;
+import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -10,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// What the list of all clusters keeps of a cluster's state. An empty text means unknown.
 ///
@@ -25,7 +27,8 @@ public record FleetFacts(
         String identity,
         String version,
         Optional<MemberCount> members,
-        OptionalInt instances) {
+        OptionalInt instances,
+        Optional<LastBackup> backup) {
     static final FleetFacts NONE = remembered("", "", "");
 
     /// How many members are known to answer. A standalone server counts as one.
@@ -34,30 +37,25 @@ public record FleetFacts(
     /// Returns the facts that stay useful while a cluster cannot be read.
     static FleetFacts remembered(String certificate, String identity, String version) {
         return new FleetFacts(
-                certificate, identity, version, Optional.empty(), OptionalInt.empty());
+                certificate,
+                identity,
+                version,
+                Optional.empty(),
+                OptionalInt.empty(),
+                Optional.empty());
     }
 
     static FleetFacts of(Server server, ClusterImage image) {
         var environment = server.environment();
         var certificate = environment.certificateFingerprint();
+        var backup = BackupStatus.of(image).flatMap(LastBackup::of);
         if (!(image.link() instanceof Link.Connected) || !image.isCurrent(Part.MEMBERS)) {
-            return remembered(certificate, "", version(server));
+            return remembered(certificate, "", version(server)).with(backup);
         }
         var members = image.members();
-        var places =
-                members.isEmpty()
-                        ? environment.serverName() + environment.addresses()
-                        : members.stream()
-                                .map(one -> one.name() + " " + one.member().url())
-                                .sorted()
-                                .collect(Collectors.joining(" "));
         return new FleetFacts(
                 certificate,
-                certificate.isEmpty()
-                        ? ""
-                        : UUID.nameUUIDFromBytes(
-                                        (certificate + places).getBytes(StandardCharsets.UTF_8))
-                                .toString(),
+                certificate.isEmpty() ? "" : identity(server, image),
                 version(server),
                 Optional.of(
                         members.isEmpty()
@@ -67,7 +65,21 @@ public record FleetFacts(
                                         members.size())),
                 Doubt.aboutInstances(image, List.of()).isEmpty()
                         ? OptionalInt.of(image.instances().size())
-                        : OptionalInt.empty());
+                        : OptionalInt.empty(),
+                backup);
+    }
+
+    private static String identity(Server server, ClusterImage image) {
+        var environment = server.environment();
+        var parts = new TreeSet<>(Set.of(environment.certificateFingerprint()));
+        if (image.members().isEmpty()) {
+            parts.add(environment.serverName() + environment.addresses());
+        }
+        image.members().forEach(one -> parts.add(one.name() + " " + one.member().url()));
+        image.certificates().stream()
+                .filter(one -> one.type().equals("server"))
+                .forEach(one -> parts.add(one.fingerprint()));
+        return Sha256.hex(parts.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns a server's product and version, without the suffix of a build.
@@ -77,6 +89,10 @@ public record FleetFacts(
     }
 
     FleetFacts withoutCounts() {
-        return remembered(certificate, identity, version);
+        return remembered(certificate, identity, version).with(backup);
+    }
+
+    FleetFacts with(Optional<LastBackup> other) {
+        return new FleetFacts(certificate, identity, version, members, instances, other);
     }
 }

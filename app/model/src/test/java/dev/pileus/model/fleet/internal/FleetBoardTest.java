@@ -7,6 +7,10 @@ import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backupjob.internal.BackupInventory;
+import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.backupjob.internal.RecordedRun;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
@@ -30,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -125,14 +130,45 @@ class FleetBoardTest {
     }
 
     @Test
+    void aNarrowedBackupSaysSoAndAHangingFolderIsUnknown() {
+        var run =
+                new RecordedRun(
+                        1,
+                        now,
+                        "/mnt",
+                        new BackupScope(List.of("shop"), List.of()),
+                        false,
+                        RecordedRun.Result.COMPLETE,
+                        "id",
+                        Map.of());
+
+        assertThat(backup(Optional.of(run))).contains("9 days ago (a selection)");
+        assertThat(backup(Optional.empty())).contains("none");
+        assertThat(backup(Optional.empty(), "/mnt")).isEmpty();
+    }
+
+    @Test
     void clustersThatShareACertificateDiffer() {
         assertThat(facts(scene("m1", "m2")).identity())
                 .isEqualTo(facts(scene("m1", "m2").silent("m2")).identity())
                 .isNotEqualTo(facts(scene("n1", "n2")).identity());
     }
 
+    private Optional<String> backup(Optional<RecordedRun> last, String... hanging) {
+        var inventory = new BackupInventory(last, Map.of(), List.of(hanging));
+        return LastBackup.of(
+                        new BackupStatus(
+                                Optional.empty(),
+                                now,
+                                List.of(),
+                                inventory,
+                                false,
+                                Optional.empty()))
+                .map(one -> ENGLISH.text(one.words(now.plus(Duration.ofDays(9)))));
+    }
+
     private static Scene scene(String... members) {
-        return Scene.of(Software.INCUS_NEWEST, members).administered();
+        return Scene.of(Software.INCUS_NEWEST, members);
     }
 
     private static FleetFacts facts(Scene scene) {
