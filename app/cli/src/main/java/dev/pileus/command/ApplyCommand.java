@@ -10,6 +10,7 @@ import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.planfile.SavedPlan;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
@@ -88,8 +89,9 @@ final class ApplyCommand extends ConsoleCommand {
     private int apply(PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {
         var messages = invocation.messages();
-        var plan = planAgain(application, cluster, invocation);
-        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+        var image = ClusterReading.fresh(cluster, invocation);
+        var plan = planAgain(application, image, cluster, invocation);
+        PlanText.lines(plan, image, messages).forEach(invocation::println);
         invocation.println("");
         var runner = PlanRunner.of(cluster.connection());
         refuse(runner.refusals(plan, Consent.to(plan).onProduction()), REFUSED);
@@ -106,7 +108,12 @@ final class ApplyCommand extends ConsoleCommand {
         if (!open.isEmpty()) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
-            plan = planAgain(application, cluster, invocation);
+            plan =
+                    planAgain(
+                            application,
+                            ClusterReading.fresh(cluster, invocation),
+                            cluster,
+                            invocation);
             refuse(runner.refusals(plan, consent), REFUSED);
         }
         var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
@@ -116,9 +123,12 @@ final class ApplyCommand extends ConsoleCommand {
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its
     /// consequences.
     private static ReopenedPlan planAgain(
-            PlanApplication application, ConnectedCluster cluster, Invocation invocation)
+            PlanApplication application,
+            ClusterImage read,
+            ConnectedCluster cluster,
+            Invocation invocation)
             throws InterruptedException, PlanFileException {
-        var read = ClusterReading.fresh(cluster, invocation);
+
         application.saved().cluster().verify(read);
         var image =
                 ClusterReading.withServices(

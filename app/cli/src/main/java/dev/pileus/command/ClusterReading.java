@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.planfile.PlanInputs;
@@ -24,7 +25,7 @@ final class ClusterReading {
 
     private ClusterReading() {}
 
-    /// Reads the whole cluster and probes its members.
+    /// Reads the whole cluster and the status of its backups, and probes its members.
     ///
     /// @throws CommandFailure if the members or the server cannot be read
     static ClusterImage fresh(ConnectedCluster cluster, Invocation invocation)
@@ -41,7 +42,7 @@ final class ClusterReading {
                             new OpeningTexts(invocation.messages()).of(cluster.name(), trouble)));
         }
         require(image, Part.SERVER);
-        return image;
+        return BackupStatus.inform(image, invocation.directory(), cluster.connection());
     }
 
     /// Fails the command unless the given part of the cluster state, such as the instances, was

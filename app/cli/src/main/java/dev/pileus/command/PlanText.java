@@ -1,6 +1,9 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backupjob.internal.BackupAge;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -12,7 +15,19 @@ import java.util.stream.Stream;
 final class PlanText {
     private PlanText() {}
 
+    /// Formats a plan, with the age of the backup of what it destroys.
+    static List<String> lines(PlannedChange plan, ClusterImage image, Messages messages) {
+        return lines(
+                plan.sheet(messages),
+                BackupAge.of(plan, image, messages.moments().now()),
+                messages);
+    }
+
     static List<String> lines(PlanSheet sheet, Messages messages) {
+        return lines(sheet, List.of(), messages);
+    }
+
+    private static List<String> lines(PlanSheet sheet, List<Remark> backups, Messages messages) {
         var commands =
                 sheet.commands().isEmpty()
                         ? ""
@@ -24,6 +39,7 @@ final class PlanText {
                         sheet.rows().isEmpty() ? List.of(sheet.nothing()) : table(sheet),
                         List.of(sheet.after()),
                         remarks(sheet.remarks(), messages),
+                        remarks(backups, messages),
                         List.of(commands));
         var lines = new ArrayList<String>();
         for (var paragraph : paragraphs) {

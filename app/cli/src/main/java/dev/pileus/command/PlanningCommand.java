@@ -38,8 +38,7 @@ abstract class PlanningCommand extends ConsoleCommand {
             var plan = request.plan(image, context);
             boolean piped = output != null && output.toString().equals("-");
             if (!piped) {
-                PlanText.lines(plan.sheet(invocation.messages()), invocation.messages())
-                        .forEach(invocation::println);
+                PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
             }
             if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
                 var why =

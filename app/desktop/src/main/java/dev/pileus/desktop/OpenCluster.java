@@ -173,7 +173,7 @@ final class OpenCluster implements AutoCloseable {
                         services.time(),
                         live::refresh,
                         new RecentChanges(recorded))
-                .offer();
+                .offer(live.observations());
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
         new InstanceWindow(context).offer();

@@ -3,6 +3,7 @@ package dev.pileus.desktop.health;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.model.backupjob.internal.BackupWatch;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthWatch;
@@ -15,6 +16,7 @@ import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,8 +56,11 @@ public final class HealthWiring implements HealthView.Commands {
     }
 
     /// Registers the Health view, its label in the top bar and its actions, until the connection
-    /// ends.
-    public void offer() {
+    /// ends. Adds the status of the backups to the live image.
+    public void offer(ObservationSink observations) {
+        var backups = new BackupWatch(configuration, context.connection(), observations);
+        context.lifetime().atEnd(backups::close);
+        context.lifetime().follow(context.cluster().image(), backups::show);
         view.add(context.lifetime());
         context.lifetime().follow(context.cluster().image(), this::show);
     }
@@ -89,6 +94,7 @@ public final class HealthWiring implements HealthView.Commands {
     @Override
     public void checkAgain() {
         refresh.run();
+        BackupWatch.refreshAll();
         started.ifPresent(one -> one.watch().surveyAgain());
     }
 

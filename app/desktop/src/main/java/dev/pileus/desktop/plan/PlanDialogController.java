@@ -7,6 +7,8 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.backupjob.internal.BackupAge;
+import dev.pileus.model.backupjob.internal.BackupWatch;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
@@ -75,6 +77,7 @@ final class PlanDialogController {
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> why;
     @FXML private Label after;
     @FXML private VBox remarks;
+    @FXML private VBox backups;
     @FXML private VBox commandArea;
     @FXML private Label commands;
     @FXML private Button copy;
@@ -216,7 +219,16 @@ final class PlanDialogController {
     private void showThatItIsPlanned() {
         title.setText(messages.text("plan.computing"));
         run.setText("…");
-        List.of(subtitle, verdicts, table, after, remarks, commandArea, acknowledgement, saved)
+        List.of(
+                        subtitle,
+                        verdicts,
+                        table,
+                        after,
+                        remarks,
+                        backups,
+                        commandArea,
+                        acknowledgement,
+                        saved)
                 .forEach(node -> Widgets.show(node, false));
     }
 
@@ -247,6 +259,7 @@ final class PlanDialogController {
             showThatNothingIsLeft();
             return;
         }
+        showBackups(change);
         if (change.equals(shown) && !nothingLeft) {
             return;
         }
@@ -276,6 +289,15 @@ final class PlanDialogController {
                         .map(messages::text)
                         .map(sheet.approval()::confirming)
                         .orElse(sheet.approval()));
+    }
+
+    private void showBackups(PlannedChange change) {
+        if (shown == null && change.isDestructive()) {
+            BackupWatch.refreshAll();
+        }
+        var ages = BackupAge.of(change, cluster.getValue(), messages.moments().now());
+        backups.getChildren().setAll(drawn(ages));
+        Widgets.show(backups, !ages.isEmpty());
     }
 
     /// Disables the run button and reports that nothing is left to do; the last plan stays visible.

@@ -1,6 +1,7 @@
 package dev.pileus.model.change;
 
 import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -36,6 +37,11 @@ public interface PlannedChange {
     /// Returns whether the plan loses data irreversibly.
     default boolean isDestructive() {
         return false;
+    }
+
+    /// Returns what loses data, so that the age of its backup can be shown. Not API.
+    default List<DataIdentity> destroys(ClusterImage image) {
+        return List.of();
     }
 
     /// Returns the text of a check box that must be ticked before the plan can run, if any.

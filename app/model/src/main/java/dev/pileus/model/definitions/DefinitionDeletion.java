@@ -2,12 +2,14 @@ package dev.pileus.model.definitions;
 
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.definitions.internal.ResourceDeletion;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.resource.internal.EntityKind;
 import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Remark;
 import java.util.LinkedHashMap;
@@ -70,6 +72,11 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     @Override
     public List<Object> arguments() {
         return plan().arguments();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return plan().destroys(image);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -47,6 +49,11 @@ public record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) im
     @Override
     public List<Remark> cautions() {
         return changes.stream().flatMap(change -> change.cautions().stream()).toList();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return changes.stream().flatMap(change -> change.destroys(image).stream()).toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.VolumeTransfer;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
@@ -133,6 +134,11 @@ public record VolumeChange(
     /// Returns the display name, qualified by project since other projects may use the same name.
     static String title(StorageVolume volume) {
         return new InstanceKey(volume.project(), volume.name()).title();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return isDestructive() ? List.of(DataIdentity.of(pool, volume)) : List.of();
     }
 
     @Override

@@ -46,7 +46,8 @@ final class CheckRegistry {
                             new OvnGatewayCheck()),
                     new Entry(
                             new CheckId("OTHER_SERVICES", CheckCode.CEPH_HEALTH),
-                            new HostServiceCheck(HostServices.OTHER)));
+                            new HostServiceCheck(HostServices.OTHER)),
+                    new Entry(new CheckId("BACKUPS", CheckCode.BACKUP_PINS), new BackupsCheck()));
 
     record Entry(CheckId id, HealthCheck check) {}
 

@@ -9,6 +9,7 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -104,6 +105,11 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
     @Override
     public List<Object> arguments() {
         return List.of(instances.getFirst().key().title(), instances.size());
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return DataIdentity.of(instances.stream().map(Doomed::key).toList(), image);
     }
 
     @Override

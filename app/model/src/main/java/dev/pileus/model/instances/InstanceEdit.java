@@ -5,6 +5,7 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -83,6 +84,11 @@ public record InstanceEdit(
     @Override
     public List<Object> arguments() {
         return List.of(titles(instances), name);
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return kind.losesData() ? DataIdentity.of(instances, image) : List.of();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.internal.StartLog;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -102,6 +103,12 @@ public record PowerChange(
     @Override
     public List<Object> arguments() {
         return List.of(instances.getFirst().title(), instances.size());
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return DataIdentity.of(
+                instances.stream().filter(key -> deleted.contains(key.title())).toList(), image);
     }
 
     @Override

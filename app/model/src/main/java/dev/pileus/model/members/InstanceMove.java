@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -330,6 +331,16 @@ public record InstanceMove(
                                 "members.move.rescue.acknowledgement",
                                 String.join(", ", sources),
                                 sources.size()));
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return DataIdentity.of(
+                moves.stream()
+                        .filter(move -> move.manner().isRescue())
+                        .map(Move::instance)
+                        .toList(),
+                image);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.StockCommands;
@@ -80,6 +81,11 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     @Override
     public Optional<Phrase> acknowledgement() {
         return MaintenanceTexts.acknowledgement(plan);
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return DataIdentity.of(MaintenanceTexts.deleted(plan).orElse(List.of()), image);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.pileus.model.actions.MaintenanceRun;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.VolumeTransfer;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.join.JoinInstructions;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.PlanStep;
@@ -142,6 +143,19 @@ public record MemberRemoval(
     @Override
     public Remark result() {
         return new Remark(removal.answers() ? Tone.OK : Tone.CAUTION, text("done"));
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return removal.answers()
+                ? DataIdentity.of(
+                        removal.evacuation().flatMap(MaintenanceTexts::deleted).orElse(List.of()),
+                        image)
+                : Stream.concat(
+                                DataIdentity.of(removal.lost(), image).stream(),
+                                volumes.stream()
+                                        .map(one -> DataIdentity.of(one.pool(), one.volume())))
+                        .toList();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -66,6 +67,11 @@ public record ReopenedPlan(
     @Override
     public List<Remark> cautions() {
         return current.cautions();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return current.destroys(image);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.pileus.model.request;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.services.internal.HostService;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
@@ -101,6 +102,11 @@ record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phra
     @Override
     public List<Remark> cautions() {
         return both(warnings, draft.cautions());
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return draft.destroys(image);
     }
 
     @Override

@@ -17,9 +17,9 @@ import java.util.function.UnaryOperator;
 public final class BackupJournal {
     private final BackupJournals journals;
     private final JournalFile file;
-    private final ClusterIdentity cluster;
+    private final ClusterTraits cluster;
 
-    BackupJournal(BackupJournals journals, JournalFile file, ClusterIdentity cluster) {
+    BackupJournal(BackupJournals journals, JournalFile file, ClusterTraits cluster) {
         this.journals = journals;
         this.file = file;
         this.cluster = cluster;
@@ -32,6 +32,11 @@ public final class BackupJournal {
 
     public Optional<BackupSetup> setup() {
         return file.read().flatMap(Content::setup);
+    }
+
+    /// Returns how scheduled runs connect.
+    public Optional<JobAccess> access() {
+        return file.read().flatMap(Content::access);
     }
 
     /// Saves the set-up, and marks its folder, which must exist.
@@ -126,7 +131,7 @@ public final class BackupJournal {
         return file;
     }
 
-    ClusterIdentity cluster() {
+    ClusterTraits cluster() {
         return cluster;
     }
 }

@@ -33,15 +33,15 @@ public record BackupJournals(Path configuration) {
         } catch (ClientException hidden) {
             trusted = List.of();
         }
-        return of(ClusterIdentity.of(connection.current(), connection.server(), trusted));
+        return of(ClusterTraits.of(connection.current(), connection.server(), trusted));
     }
 
     /// Returns the journal of a cluster whose server and certificates have been read.
     public BackupJournal of(SavedConnection connection, ClusterImage image) {
-        return of(ClusterIdentity.of(connection, image.server(), image.certificates()));
+        return of(ClusterTraits.of(connection, image.server(), image.certificates()));
     }
 
-    BackupJournal of(ClusterIdentity cluster) {
+    BackupJournal of(ClusterTraits cluster) {
         var file =
                 all(_ -> {}).stream()
                         .filter(one -> one.cluster().matches(cluster))
@@ -54,7 +54,7 @@ public record BackupJournals(Path configuration) {
     /// Finds the journal of a cluster that cannot be asked: by the pinned certificate, or without
     /// one by the connection's name. Returns empty if that is ambiguous.
     public Optional<BackupJournal> find(SavedConnection connection) {
-        Predicate<ClusterIdentity> named = one -> one.connections().contains(connection.name());
+        Predicate<ClusterTraits> named = one -> one.connections().contains(connection.name());
         return connection.pin().isEmpty()
                 ? only(named)
                 : connection
@@ -91,7 +91,7 @@ public record BackupJournals(Path configuration) {
                                 .map(content -> new BackupJournal(this, file, content.cluster())));
     }
 
-    private Optional<BackupJournal> only(Predicate<ClusterIdentity> wanted) {
+    private Optional<BackupJournal> only(Predicate<ClusterTraits> wanted) {
         var found = all(_ -> {}).stream().filter(one -> wanted.test(one.cluster())).toList();
         return found.stream().filter(_ -> found.size() == 1).findFirst();
     }

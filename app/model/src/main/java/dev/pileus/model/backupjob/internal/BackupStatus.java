@@ -51,7 +51,7 @@ public record BackupStatus(
         return Observations.add(
                 image,
                 new BackupJournals(configuration)
-                        .of(ClusterIdentity.of(connection.current(), server, image.certificates()))
+                        .of(ClusterTraits.of(connection.current(), server, image.certificates()))
                         .status());
     }
 

@@ -35,8 +35,9 @@ record JournalFile(Path directory) {
     /// @param runs newest first
     record Content(
             int version,
-            ClusterIdentity cluster,
+            ClusterTraits cluster,
             Optional<BackupSetup> setup,
+            Optional<JobAccess> access,
             Instant setUpAt,
             List<RecordedRun> runs) {
         Content {
@@ -44,20 +45,25 @@ record JournalFile(Path directory) {
             runs = List.copyOf(runs);
         }
 
-        static Content empty(ClusterIdentity cluster) {
-            return new Content(VERSION, cluster, Optional.empty(), Instant.EPOCH, List.of());
+        static Content empty(ClusterTraits cluster) {
+            return new Content(
+                    VERSION, cluster, Optional.empty(), Optional.empty(), Instant.EPOCH, List.of());
         }
 
-        Content seenAs(ClusterIdentity now) {
-            return new Content(version, cluster.updatedBy(now), setup, setUpAt, runs);
+        Content seenAs(ClusterTraits now) {
+            return new Content(version, cluster.updatedBy(now), setup, access, setUpAt, runs);
         }
 
         Content withSetup(Optional<BackupSetup> other, Instant since) {
-            return new Content(version, cluster, other, since, runs);
+            return new Content(version, cluster, other, access, since, runs);
+        }
+
+        Content withAccess(JobAccess other) {
+            return new Content(version, cluster, setup, Optional.of(other), setUpAt, runs);
         }
 
         Content withRuns(List<RecordedRun> others) {
-            return new Content(version, cluster, setup, setUpAt, others);
+            return new Content(version, cluster, setup, access, setUpAt, others);
         }
     }
 
@@ -97,7 +103,7 @@ record JournalFile(Path directory) {
     }
 
     /// Reads, changes and writes the content under a lock that excludes other consoles.
-    Content change(ClusterIdentity cluster, UnaryOperator<Content> change) {
+    Content change(ClusterTraits cluster, UnaryOperator<Content> change) {
         var lock = new WriterLock(directory.resolve("journal.lock"));
         if (!WHILE_LOCKED.until(() -> acquire(lock))) {
             throw new FailedException(Phrase.of("backupjob.file.locked", path().toString()));
@@ -108,6 +114,7 @@ record JournalFile(Path directory) {
             if (!after.equals(before)) {
                 AtomicFile.write(path(), Json.mapper().valueToTree(after).toPrettyString() + "\n");
                 deleteUnused(before, after);
+                BackupWatch.refreshAll();
             }
             return after;
         } catch (IOException e) {

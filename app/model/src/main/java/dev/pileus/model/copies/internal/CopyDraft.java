@@ -52,6 +52,7 @@ final class CopyDraft {
             planner.accept(one);
         });
         return new CopyPlan(
+                instance,
                 key,
                 arguments,
                 steps,

@@ -1,6 +1,9 @@
 package dev.pileus.model.copies.internal;
 
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.Optional;
 ///
 /// @param acknowledgement present exactly if data will be lost
 public record CopyPlan(
+        InstanceKey instance,
         String key,
         List<Object> arguments,
         List<Step> steps,
@@ -22,6 +26,11 @@ public record CopyPlan(
         steps = List.copyOf(steps);
         cautions = List.copyOf(cautions);
         obstacles = List.copyOf(obstacles);
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return isDestructive() ? DataIdentity.of(List.of(instance), image) : List.of();
     }
 
     @Override

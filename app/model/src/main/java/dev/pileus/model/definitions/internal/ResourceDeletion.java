@@ -4,11 +4,13 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.resource.internal.KindReview;
 import dev.pileus.model.resource.internal.ResourceKind;
 import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -93,6 +95,18 @@ public record ResourceDeletion(
     @Override
     public Phrase subtitle() {
         return restorable.isEmpty() ? text("subtitle") : Phrase.of("definitions.delete.restorable");
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return subjects()
+                .flatMap(subject ->
+                        switch (subject) {
+                            case Entity.StoragePool(var name) -> Stream.of(DataIdentity.pool(name));
+                            case Entity.Project(var name) -> Stream.of(DataIdentity.project(name));
+                            default -> Stream.<DataIdentity>empty();
+                        })
+                .toList();
     }
 
     @Override

@@ -21,23 +21,22 @@ import java.util.stream.Stream;
 /// @param host the name of a standalone server; empty for a cluster
 /// @param certifiedName the name for which an authority vouches; may be empty
 /// @param connections the names under which it was opened, which prove nothing
-record ClusterIdentity(
+record ClusterTraits(
         List<String> certificates,
         List<String> members,
         String host,
         String certifiedName,
         List<String> connections) {
-    ClusterIdentity {
+    ClusterTraits {
         certificates = List.copyOf(certificates);
         members = List.copyOf(members);
         connections = List.copyOf(connections);
         Stream.of(host, certifiedName).forEach(Objects::requireNonNull);
     }
 
-    static ClusterIdentity of(
-            SavedConnection connection, Server server, List<Certificate> trusted) {
+    static ClusterTraits of(SavedConnection connection, Server server, List<Certificate> trusted) {
         var environment = server.environment();
-        return new ClusterIdentity(
+        return new ClusterTraits(
                 List.of(environment.certificateFingerprint()),
                 trusted.stream()
                         .filter(one -> one.type().equals("server"))
@@ -51,7 +50,7 @@ record ClusterIdentity(
 
     /// Requires a majority of members for another certificate, since a removed member may take its
     /// own certificate to another cluster.
-    boolean matches(ClusterIdentity now) {
+    boolean matches(ClusterTraits now) {
         boolean sameCertificate = !Collections.disjoint(certificates, now.certificates);
         if (members.isEmpty() || now.members.isEmpty()) {
             return host.equals(now.host)
@@ -64,12 +63,12 @@ record ClusterIdentity(
         return sameCertificate ? shared > 0 : 2 * shared > members.size();
     }
 
-    boolean sharesConnection(ClusterIdentity other) {
+    boolean sharesConnection(ClusterTraits other) {
         return !Collections.disjoint(connections, other.connections);
     }
 
-    ClusterIdentity updatedBy(ClusterIdentity now) {
-        return new ClusterIdentity(
+    ClusterTraits updatedBy(ClusterTraits now) {
+        return new ClusterTraits(
                 union(certificates, now.certificates),
                 now.members.isEmpty() ? members : now.members,
                 host,
