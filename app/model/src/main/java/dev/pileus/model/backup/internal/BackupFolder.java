@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
@@ -52,6 +53,15 @@ public record BackupFolder(Path path) {
                 .findFirst()
                 .orElseThrow(() ->
                         new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
+    }
+
+    /// Reads the folder of one backup, which may have been copied under another name.
+    public static StoredBackup readOne(Path directory) {
+        return read(directory)
+                .orElseGet(() -> {
+                    var found = StoredBackup.read(ID.format(Instant.EPOCH), directory);
+                    return StoredBackup.read(ID.format(found.startedAt()), directory);
+                });
     }
 
     /// Takes the lock of an existing folder, or fails at once. It is not reentrant.

@@ -1,0 +1,45 @@
+package dev.pileus.model.restore.internal;
+
+import dev.pileus.model.backup.internal.BackupItem;
+import java.util.Optional;
+
+/// What to restore from a backup. An empty component matches any value.
+public record RestoreSelection(
+        Optional<BackupItem.Kind> kind, String project, String pool, String name, String member) {
+    public static final RestoreSelection EVERYTHING = project("");
+
+    public static RestoreSelection project(String project) {
+        return new RestoreSelection(Optional.empty(), project, "", "", "");
+    }
+
+    public static RestoreSelection instance(String project, String name) {
+        return new RestoreSelection(Optional.of(BackupItem.Kind.INSTANCE), project, "", name, "");
+    }
+
+    public static RestoreSelection volume(String project, String pool, String name, String member) {
+        return new RestoreSelection(
+                Optional.of(BackupItem.Kind.VOLUME), project, pool, name, member);
+    }
+
+    boolean isSingle() {
+        return kind.isPresent();
+    }
+
+    /// Returns whether everything in a project is selected.
+    boolean covers(String other) {
+        return !isSingle() && matches(project, other);
+    }
+
+    boolean includes(BackupItem item) {
+        return covers(item.project())
+                || (kind.equals(Optional.of(item.kind()))
+                        && name.equals(item.name())
+                        && matches(project, item.project())
+                        && matches(pool, item.pool())
+                        && matches(member, item.member()));
+    }
+
+    private static boolean matches(String wanted, String value) {
+        return wanted.isEmpty() || wanted.equals(value);
+    }
+}
