@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
@@ -15,7 +14,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,18 +39,7 @@ final class ApplyCommand extends ConsoleCommand {
 
     @Mixin private final ConnectOptions connect = new ConnectOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "accept the plan with its cautions without being asked")
-    boolean yes;
-
-    @Option(
-            names = "--acknowledge",
-            description = "confirm the plan's statement, such as that data will be lost")
-    boolean acknowledge;
-
-    @Option(names = "--production", description = "confirm that a production cluster is meant")
-    boolean production;
+    @Mixin private final ConsentOptions options = new ConsentOptions();
 
     @Option(names = "--dry-run", description = "only compare and print the plan")
     boolean dryRun;
@@ -99,13 +86,8 @@ final class ApplyCommand extends ConsoleCommand {
             invocation.println(Phrase.of("command.apply.same"));
             return 0;
         }
-        var open = questions(plan, cluster).stream().filter(one -> !one.given()).toList();
-        ConsentPrompt.confirm(invocation, open);
-        var consent =
-                cluster.connection().mark().isProduction()
-                        ? Consent.to(plan).onProduction()
-                        : Consent.to(plan);
-        if (!open.isEmpty()) {
+        var consent = options.obtain(plan, cluster, invocation);
+        if (options.asks(plan, cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
             plan =
@@ -139,16 +121,7 @@ final class ApplyCommand extends ConsoleCommand {
         return plan;
     }
 
-    private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
-        var statement =
-                plan.acknowledgement()
-                        .map(text -> new ConsentPrompt(text, "--acknowledge", acknowledge));
-        var marked = ConsentPrompt.production(cluster, production);
-        var last = new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes);
-        return Stream.concat(statement.stream(), Stream.of(marked, last)).toList();
-    }
-
-    private static void refuse(List<Remark> reasons, int status) {
+    static void refuse(List<Remark> reasons, int status) {
         if (!reasons.isEmpty()) {
             var first = reasons.getFirst();
             throw new CommandFailure(

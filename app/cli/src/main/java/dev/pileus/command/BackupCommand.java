@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             BackupListCommand.class,
+            BackupRestoreCommand.class,
         })
 final class BackupCommand {
     @Option(

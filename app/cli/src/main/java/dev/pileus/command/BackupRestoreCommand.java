@@ -1,0 +1,184 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.restore.internal.BackupChoice;
+import dev.pileus.model.restore.internal.RestoreMapping;
+import dev.pileus.model.restore.internal.RestorePlanner;
+import dev.pileus.model.restore.internal.RestoreRequest;
+import dev.pileus.model.restore.internal.RestoreSelection;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `pileus backup restore`: shows the plan of a restore, and runs it.
+@Command(
+        name = "restore",
+        description = {
+            "Restores an instance, a volume, a project or everything from a backup. Overwrites nothing.",
+            "Exits with 0 when all is restored, 1 on failure or if something is left out, 3 if the plan changed while it was confirmed, and 4 if it is refused or not confirmed."
+        })
+final class BackupRestoreCommand extends ConsoleCommand {
+    private static final Pattern VOLUME =
+            Pattern.compile("(?:([^/]+)/)?(.+?)(?:@([^@]+))?", Pattern.DOTALL);
+
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "DIR",
+            description = "the folder of the backups, or of one backup")
+    Path from = Path.of("");
+
+    @Option(names = "--backup", paramLabel = "ID", description = "default: the newest complete one")
+    String id = "";
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "whose backups to use, if DIR has those of several clusters")
+    String source = "";
+
+    @Option(
+            names = "--project",
+            paramLabel = "PROJECT",
+            description = "only this project, or the project of the instance or volume")
+    Optional<String> project = Optional.empty();
+
+    @Option(
+            names = "--instance",
+            paramLabel = "NAME",
+            description = "only this instance, with its volumes and definitions")
+    Optional<String> instance = Optional.empty();
+
+    @Option(
+            names = "--volume",
+            paramLabel = "[POOL/]NAME[@MEMBER]",
+            description = "only this custom volume")
+    Optional<String> volume = Optional.empty();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "a new name for the instance or volume")
+    Optional<String> name = Optional.empty();
+
+    @Option(names = "--pool", paramLabel = "OLD=NEW", description = "map a pool; may be repeated")
+    Map<String, String> pools = new HashMap<>();
+
+    @Option(
+            names = "--network",
+            paramLabel = "OLD=NEW",
+            description = "map a network or a parent interface; may be repeated")
+    Map<String, String> networks = new HashMap<>();
+
+    @Option(
+            names = "--member",
+            paramLabel = "OLD=NEW",
+            description = "map a member; may be repeated")
+    Map<String, String> members = new HashMap<>();
+
+    @Option(
+            names = "--start",
+            description = "start the instance, or of several those that were running")
+    boolean start;
+
+    @Mixin private final ConsentOptions options = new ConsentOptions();
+
+    @Option(names = "--dry-run", description = "only print the plan")
+    boolean dryRun;
+
+    @Override
+    protected int run(Invocation invocation) throws InterruptedException {
+        var request =
+                new RestoreRequest(
+                        selection(),
+                        new RestoreMapping(pools, networks, members),
+                        name.orElse(""),
+                        start);
+        var choice = BackupChoice.of(from, id, source, request.selection());
+        choice.notices().forEach(invocation::warn);
+        try (var cluster = connect.open(invocation)) {
+            var messages = invocation.messages();
+            var plan = plan(choice.backup(), request, cluster, invocation);
+            var sheet = plan.sheet(messages);
+            PlanText.lines(sheet, messages).forEach(invocation::println);
+            invocation.println("");
+            var runner = PlanRunner.of(cluster.connection());
+            ApplyCommand.refuse(
+                    runner.refusals(plan, Consent.to(plan).onProduction()), ApplyCommand.REFUSED);
+            if (dryRun) {
+                invocation.println(Phrase.of("restore.dryRun"));
+                return RestorePlanner.leavesOut(plan) ? CommandFailure.FAILED : 0;
+            }
+            var consent = options.obtain(plan, cluster, invocation);
+            if (options.asks(plan, cluster)) {
+                var again = plan(choice.backup(), request, cluster, invocation);
+                if (!RestorePlanner.haveSameSteps(plan, again)) {
+                    throw new CommandFailure(Phrase.of("restore.outdated"), ApplyCommand.OUTDATED);
+                }
+                ApplyCommand.refuse(runner.refusals(again, consent), ApplyCommand.REFUSED);
+            }
+            return new TerminalRun(invocation, plan).carryOut(cluster, consent).isDone()
+                    ? 0
+                    : CommandFailure.FAILED;
+        }
+    }
+
+    private static PlannedChange plan(
+            StoredBackup backup,
+            RestoreRequest request,
+            ConnectedCluster cluster,
+            Invocation invocation)
+            throws InterruptedException {
+        var image = ClusterReading.fresh(cluster, invocation);
+        return RestorePlanner.read(
+                        backup,
+                        cluster.connection().api(),
+                        image,
+                        invocation.directory(),
+                        cluster.remote())
+                .request(request)
+                .plan(image, PlanningContext.of(cluster.remote()));
+    }
+
+    private RestoreSelection selection() {
+        // An unset shell variable must not select everything.
+        require(
+                Stream.of(project, instance, volume, name)
+                        .flatMap(Optional::stream)
+                        .noneMatch(String::isBlank),
+                "restore.usage.empty");
+        require(instance.isEmpty() || volume.isEmpty(), "restore.usage.both");
+        require(name.isEmpty() || instance.isPresent() || volume.isPresent(), "restore.usage.name");
+        var within = project.orElse("");
+        var parts = VOLUME.matcher(volume.orElse(""));
+        if (parts.matches()) {
+            return RestoreSelection.volume(
+                    within,
+                    Objects.toString(parts.group(1), ""),
+                    parts.group(2),
+                    Objects.toString(parts.group(3), ""));
+        }
+        return instance.map(one -> RestoreSelection.instance(within, one))
+                .orElse(RestoreSelection.project(within));
+    }
+
+    private static void require(boolean valid, String key) {
+        if (!valid) {
+            throw new CommandFailure(Phrase.of(key), CommandFailure.USAGE);
+        }
+    }
+}
