@@ -3,8 +3,11 @@ package dev.pileus.client;
 import dev.pileus.api.NewBackup;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.client.internal.exports.DownloadReader;
+import dev.pileus.client.internal.exports.ExportSource;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +37,9 @@ public final class BackupCalls {
     /// The expiry of an export's temporary backup, after which the server deletes it if the client
     /// could not.
     private static final Duration EXPIRY = Duration.ofDays(1);
+
+    /// How long an unattended download may be silent before its connection counts as lost.
+    private static final Duration SILENCE = Duration.ofMinutes(30);
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLEAN_UP = Duration.ofSeconds(10);
@@ -78,7 +83,7 @@ public final class BackupCalls {
             ExportOptions options,
             Path file,
             ExportProgress progress) {
-        export(new Backups(List.of("instances", instance), project, ""), options, file, progress);
+        export(ExportSource.instance(project, instance), options, file, progress);
     }
 
     /// Exports a custom volume to a local file, and returns when the file is complete. The file is
@@ -94,14 +99,42 @@ public final class BackupCalls {
             ExportOptions options,
             Path file,
             ExportProgress progress) {
-        export(
-                new Backups(
-                        List.of("storage-pools", pool, "volumes", StorageVolume.CUSTOM, volume),
-                        project,
-                        member),
-                options,
-                file,
-                progress);
+        export(new ExportSource(project, pool, member, volume), options, file, progress);
+    }
+
+    /// Reads an export with its snapshots while the server packs it; needs `direct_backup`. A
+    /// failed export just ends early, which the reader must detect. Not API.
+    public <T> T stream(ExportSource source, String compression, DownloadReader<T> reader)
+            throws IOException {
+        var wanted = newBackup("", new ExportOptions(true, compression));
+        return new Transfer(calls.withMinimumTimeout(SILENCE), request(source, "POST").body(wanted))
+                .read(reader);
+    }
+
+    /// Lets the server store a backup with snapshots, and reads it. The caller must [#delete] it,
+    /// also after a failure. Not API.
+    public <T> T storeAndRead(
+            ExportSource source, String name, String compression, DownloadReader<T> reader)
+            throws IOException {
+        var answer =
+                calls.send(
+                        request(source, "POST")
+                                .body(newBackup(name, new ExportOptions(true, compression))));
+        var operation = answer.as(Operation.class);
+        try {
+            awaitPacked(answer, operation, ExportProgress.NONE);
+        } catch (ClientException failed) {
+            discard(source, name, Optional.of(operation));
+            throw failed;
+        }
+        return new Transfer(
+                        calls.withMinimumTimeout(SILENCE), request(source, "GET", name, "export"))
+                .read(reader);
+    }
+
+    /// Deletes a backup that the server stores. Not API.
+    public void delete(ExportSource source, String name) {
+        new OperationCalls(calls).finish(calls.send(request(source, "DELETE", name)), CLEAN_UP);
     }
 
     /// Uploads the archive of an instance. The stock servers create the instance on the member that
@@ -200,7 +233,7 @@ public final class BackupCalls {
     }
 
     private void export(
-            Backups backups, ExportOptions options, Path file, ExportProgress progress) {
+            ExportSource source, ExportOptions options, Path file, ExportProgress progress) {
         try {
             // Creates the temporary file before the backup, so that an unwritable folder costs the
             // server no work.
@@ -208,7 +241,7 @@ public final class BackupCalls {
                     Files.createTempFile(
                             file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
             try {
-                fetch(backups, options, partial, progress);
+                fetch(source, options, partial, progress);
                 DurableFiles.publish(partial, file);
             } finally {
                 Files.deleteIfExists(partial);
@@ -221,21 +254,10 @@ public final class BackupCalls {
     }
 
     private void fetch(
-            Backups backups, ExportOptions options, Path partial, ExportProgress progress)
+            ExportSource source, ExportOptions options, Path partial, ExportProgress progress)
             throws IOException {
         var name = "export-" + UUID.randomUUID();
-        var alone = !options.withSnapshots();
-        var wanted =
-                new NewBackup(
-                        name,
-                        time.instant().plus(EXPIRY),
-                        alone,
-                        alone,
-                        alone,
-                        false,
-                        options.compression(),
-                        null);
-        var answer = calls.send(backups.request("POST").body(wanted));
+        var answer = calls.send(request(source, "POST").body(newBackup(name, options)));
         var operation = answer.as(Operation.class);
         var packed = false;
         try {
@@ -244,18 +266,36 @@ public final class BackupCalls {
             var download =
                     new Transfer(
                             calls.withMinimumTimeout(TRANSFER),
-                            backups.request("GET", name, "export"));
+                            request(source, "GET", name, "export"));
             try (var output = new FileOutputStream(partial.toFile())) {
                 download.fetchSized(output, total -> done -> progress.downloading(done, total));
             }
         } finally {
-            discard(backups, name, packed ? Optional.empty() : Optional.of(operation));
+            discard(source, name, packed ? Optional.empty() : Optional.of(operation));
         }
+    }
+
+    private NewBackup newBackup(String name, ExportOptions options) {
+        var alone = !options.withSnapshots();
+        return new NewBackup(
+                name,
+                time.instant().plus(EXPIRY),
+                alone,
+                alone,
+                alone,
+                false,
+                options.compression(),
+                null);
     }
 
     private void awaitPacked(Answer answer, Operation operation, ExportProgress progress) {
         var operations = new OperationCalls(calls);
+        // Incus and LXD never end an uncompressed export that has filled their disk.
+        var expiry = Deadline.in(EXPIRY);
         for (var last = operation; ; ) {
+            if (expiry.passed()) {
+                throw answer.failed(new Failure.NoAnswer());
+            }
             progress.packing(last);
             switch (operations.await(last, REPORT_INTERVAL)) {
                 case OperationOutcome.Succeeded _ -> {
@@ -274,13 +314,13 @@ public final class BackupCalls {
     /// Removes the backup from the server as far as possible, also after an interrupt.
     ///
     /// @param unfinished the operation that may still be writing it
-    private void discard(Backups backups, String name, Optional<Operation> unfinished) {
+    private void discard(ExportSource source, String name, Optional<Operation> unfinished) {
         var interrupted = Thread.interrupted();
         var operations = new OperationCalls(calls);
         unfinished
                 .filter(Operation::mayCancel)
                 .ifPresent(operation -> attempt(() -> operations.cancel(operation.id())));
-        attempt(() -> operations.finish(calls.send(backups.request("DELETE", name)), CLEAN_UP));
+        attempt(() -> delete(source, name));
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -294,18 +334,12 @@ public final class BackupCalls {
         }
     }
 
-    /// Builds the requests for the `backups` collection of an instance or volume.
-    ///
-    /// @param owner the path of the instance or volume below `/1.0`
-    private record Backups(List<String> owner, String project, String member) {
-        ApiRequest request(String method, String... below) {
-            var path =
-                    Stream.of(owner.subList(1, owner.size()), List.of("backups"), List.of(below))
-                            .flatMap(List::stream)
-                            .toArray(String[]::new);
-            return ApiRequest.of(method, owner.getFirst(), path)
-                    .query("project", project)
-                    .query("target", member);
-        }
+    /// Builds a request for the `backups` collection of an instance or volume.
+    private static ApiRequest request(ExportSource source, String method, String... below) {
+        var path = source.path("backups");
+        var rest = Stream.concat(path.stream().skip(1), Stream.of(below)).toArray(String[]::new);
+        return ApiRequest.of(method, path.getFirst(), rest)
+                .query("project", source.project())
+                .query("target", source.member());
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.exports.DownloadReader;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,10 @@ import okhttp3.MediaType;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okio.Buffer;
 import okio.BufferedSink;
+import okio.ForwardingSource;
+import okio.Okio;
 import org.jspecify.annotations.Nullable;
 
 /// A request whose body or response is a file rather than JSON. Streams it without a limit on size
@@ -164,7 +168,31 @@ final class Transfer {
     ///
     /// @throws ClientException if the server responds with an error
     Response get() {
-        var response = send(null, Map.of());
+        return get(Map.of());
+    }
+
+    /// Hands the raw response body to a reader.
+    ///
+    /// @throws IOException only from the reader itself
+    <T> T read(DownloadReader<T> reader) throws IOException {
+        try (var response = get(Map.of("Accept", OCTETS.toString()))) {
+            var body =
+                    new ForwardingSource(response.body().source()) {
+                        @Override
+                        public long read(Buffer sink, long count) {
+                            try {
+                                return super.read(sink, count);
+                            } catch (IOException e) {
+                                throw lost(e);
+                            }
+                        }
+                    };
+            return reader.read(Okio.buffer(body).inputStream(), response.body().contentLength());
+        }
+    }
+
+    private Response get(Map<String, String> headers) {
+        var response = send(null, headers);
         if (response.isSuccessful()) {
             return response;
         }
