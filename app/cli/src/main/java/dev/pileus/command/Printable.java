@@ -55,7 +55,7 @@ public final class Printable {
     }
 
     /// Returns the width of a text in terminal cells; Japanese characters take two.
-    private static int width(String text) {
+    static int width(String text) {
         return text.codePoints().map(point -> isWide(point) ? 2 : 1).sum();
     }
 

@@ -25,6 +25,7 @@ final class TerminalRun implements PlannedChange.Progress {
 
     private final Invocation invocation;
     private final PlannedChange plan;
+    private final ProgressLine progressLine;
     private final Map<Object, String> subjects = new HashMap<>();
     private final Map<Object, PlanSheet.State> printed = new HashMap<>();
     private final ObservedStates observed = new ObservedStates();
@@ -39,6 +40,7 @@ final class TerminalRun implements PlannedChange.Progress {
     TerminalRun(Invocation invocation, PlannedChange plan) {
         this.invocation = invocation;
         this.plan = plan;
+        this.progressLine = new ProgressLine(invocation);
         plan.sheet(invocation.messages())
                 .rows()
                 .forEach(row -> subjects.put(row.key(), row.subject()));
@@ -47,8 +49,7 @@ final class TerminalRun implements PlannedChange.Progress {
     /// Blocks until the plan has ended, and prints its outcome.
     Outcome carryOut(ConnectedCluster cluster, Consent consent) {
         var connection = cluster.connection();
-        var hook = new Thread(this::stop, "stop the plan");
-        Runtime.getRuntime().addShutdownHook(hook);
+
         // Watches the cluster, since the instances' locations are the only progress of an
         // evacuation that the server reports.
         try (var live = connection.live(Intervals.standard(), invocation.clock());
@@ -58,7 +59,16 @@ final class TerminalRun implements PlannedChange.Progress {
                                 observe(update.image());
                             }
                         })) {
-            var outcome = PlanRunner.of(connection).run(plan, consent, this);
+            return transfer(cluster, consent);
+        }
+    }
+
+    /// Works as [#carryOut] for a plan that reports all progress itself, and watches no cluster.
+    Outcome transfer(ConnectedCluster cluster, Consent consent) {
+        var hook = new Thread(this::stop, "stop the plan");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            var outcome = PlanRunner.of(cluster.connection()).run(plan, consent, this);
             end(outcome);
             return outcome;
         } finally {
@@ -80,6 +90,7 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     private synchronized void end(Outcome outcome) {
+        progressLine.clear();
         outcome.states().forEach(this::tell);
         PlanText.remarks(outcome.remarks(), invocation.messages()).forEach(invocation::println);
         finished.countDown();
@@ -98,8 +109,8 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     @Override
-    public void tell(Phrase what, double share) {
-        // Ignores the overall progress: the printed row states carry the same information.
+    public synchronized void tell(Phrase what, double share) {
+        progressLine.show(what, share);
     }
 
     @Override
@@ -111,6 +122,7 @@ final class TerminalRun implements PlannedChange.Progress {
     private void print(Object row, PlanSheet.State state) {
         var subject = subjects.get(row);
         if (subject != null && finished.getCount() > 0 && !state.equals(printed.put(row, state))) {
+            progressLine.clear();
             invocation.println(subject + ": " + invocation.messages().text(state.text()));
         }
     }
