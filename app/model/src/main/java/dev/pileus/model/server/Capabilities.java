@@ -96,6 +96,15 @@ public final class Capabilities {
         return server.has("container_backup");
     }
 
+    /// Returns whether the server can send an export without storing it first.
+    public boolean streamsExports() {
+        return server.has("direct_backup");
+    }
+
+    public boolean exportsIsoVolumes() {
+        return server.has("backup_iso");
+    }
+
     /// Returns whether the server refuses to move an instance that has stored backups.
     public boolean backupsPreventMoves() {
         return storesBackups() && !isOurEngine();

@@ -1,7 +1,6 @@
 package dev.pileus.model.backup.internal;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.files.internal.WriterLock;
@@ -19,7 +18,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A folder with backups of any clusters, each in a folder of its own. Ignores other entries.
 /// Methods block, and throw a [FailedException] with a text for the user.
@@ -41,15 +42,28 @@ public record BackupFolder(Path path) {
 
     /// Returns the backups, newest first. Fails if the folder does not exist.
     public List<StoredBackup> list() {
-        return entries().stream().flatMap(entry -> read(entry).stream()).toList();
+        return stream().toList();
     }
 
-    /// Returns the backup with an ID or folder name.
+    /// Reads the backups one by one, newest first.
+    Stream<StoredBackup> stream() {
+        return named(_ -> true);
+    }
+
+    List<StoredBackup> partial() {
+        return named(name -> name.endsWith(PARTIAL)).toList();
+    }
+
+    private Stream<StoredBackup> named(Predicate<String> wanted) {
+        return entries().stream()
+                .filter(entry -> wanted.test(String.valueOf(entry.getFileName())))
+                .flatMap(entry -> read(entry).stream());
+    }
+
+    /// Returns the backup with an ID or folder name; `latest` is the newest that has ended.
     public StoredBackup read(String id) {
         var names = List.of(id, id + INCOMPLETE, id + PARTIAL);
-        return entries().stream()
-                .filter(entry -> names.contains(String.valueOf(entry.getFileName())))
-                .flatMap(entry -> read(entry).stream())
+        return named(name -> id.equals("latest") ? !name.endsWith(PARTIAL) : names.contains(name))
                 .findFirst()
                 .orElseThrow(() ->
                         new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
@@ -83,15 +97,14 @@ public record BackupFolder(Path path) {
             Path directory, BackupManifest manifest, BackupDefinitions definitions)
             throws IOException {
         var json = Json.mapper().writerWithDefaultPrettyPrinter();
-        write(
+        OwnerFiles.write(
                 directory.resolve(BackupDefinitions.FILE),
                 json.writeValueAsString(definitions) + "\n");
-        write(directory.resolve(BackupManifest.FILE), json.writeValueAsString(manifest) + "\n");
-        write(directory.resolve(ChecksumFile.NAME), ChecksumFile.text(directory, manifest.items()));
-    }
-
-    static void write(Path file, String text) throws IOException {
-        DurableFiles.write(file, text, "rw-------");
+        OwnerFiles.write(
+                directory.resolve(BackupManifest.FILE), json.writeValueAsString(manifest) + "\n");
+        OwnerFiles.write(
+                directory.resolve(ChecksumFile.NAME),
+                ChecksumFile.text(directory, manifest.items()));
     }
 
     FailedException unwritable(IOException failure) {
@@ -124,7 +137,7 @@ public record BackupFolder(Path path) {
                                 entry,
                                 StoredBackup.State.PARTIAL,
                                 Optional.empty(),
-                                List.of())
+                                List.of(Phrase.of("backup.partial")))
                         : StoredBackup.read(name.group(1), entry));
     }
 

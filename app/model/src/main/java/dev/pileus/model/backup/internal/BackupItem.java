@@ -61,6 +61,10 @@ public record BackupItem(
 
     /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.
     public String label() {
+        return label(kind, project, pool, name, member);
+    }
+
+    static String label(Kind kind, String project, String pool, String name, String member) {
         return kind == Kind.INSTANCE
                 ? project + "/" + name
                 : project + "/" + pool + "/" + name + (member.isEmpty() ? "" : "@" + member);

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Something that is not in a backup.
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
 /// @param subject a [BackupItem#label], a member, or the API path of a list; may be empty
 /// @param detail such as the server's error, in English; may be empty
 public record BackupOmission(Reason reason, String subject, String detail) {
+    private static final int NAMED = 10;
+
     public BackupOmission {
         Stream.of(reason, subject, detail).forEach(Objects::requireNonNull);
     }
@@ -48,9 +53,35 @@ public record BackupOmission(Reason reason, String subject, String detail) {
     }
 
     public Remark remark() {
+        return remark(List.of(this));
+    }
+
+    /// Returns one remark for each reason, the faults first.
+    public static List<Remark> remarks(List<BackupOmission> omissions) {
+        return omissions.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                BackupOmission::reason, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(BackupOmission::remark)
+                .toList();
+    }
+
+    private static Remark remark(List<BackupOmission> alike) {
+        var reason = alike.getFirst().reason();
+        var subjects = alike.stream().map(BackupOmission::subject).distinct().toList();
+        var details =
+                alike.stream()
+                        .filter(one -> !one.detail().isEmpty())
+                        .map(one ->
+                                subjects.size() == 1
+                                        ? one.detail()
+                                        : one.subject() + ": " + one.detail())
+                        .toList();
         return new Remark(
                 reason.isFault() ? Tone.DANGER : Tone.CAUTION,
-                Phrase.of("backup.omission." + reason.id(), subject),
-                Phrase.verbatim(detail));
+                Phrase.of("backup.omission." + reason.id(), Phrase.firstOf(subjects, NAMED, ", ")),
+                Phrase.firstOf(details, NAMED, "\n"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.backup.internal;
 
+import dev.pileus.model.text.Phrase;
 import java.util.List;
 
 /// What a backup was asked to hold.
@@ -16,6 +17,18 @@ public record BackupScope(List<String> projects, List<String> names) {
 
     public boolean isEverything() {
         return equals(EVERYTHING);
+    }
+
+    /// Describes the scope, such as `shop: db, web`.
+    public Phrase words() {
+        var selected =
+                names.isEmpty()
+                        ? Phrase.of("backup.scope.everything")
+                        : Phrase.verbatim(String.join(", ", names));
+        return projects.isEmpty()
+                ? selected
+                : new Phrase.Joined(
+                        ": ", List.of(Phrase.verbatim(String.join(", ", projects)), selected));
     }
 
     public boolean includesProject(String project) {

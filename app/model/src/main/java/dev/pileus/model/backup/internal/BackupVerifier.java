@@ -27,7 +27,7 @@ public final class BackupVerifier {
     /// @param progress receives the bytes read so far, and may throw to cancel
     public static List<Phrase> verify(StoredBackup backup, LongConsumer progress) {
         if (backup.state() == StoredBackup.State.PARTIAL) {
-            return List.of(Phrase.of("backup.partial"));
+            return backup.problems();
         }
         var current = StoredBackup.read(backup.id(), backup.directory());
         var problems = new ArrayList<Phrase>();

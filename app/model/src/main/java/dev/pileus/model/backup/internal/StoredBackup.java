@@ -3,6 +3,8 @@ package dev.pileus.model.backup.internal;
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import tools.jackson.core.JacksonException;
 ///
 /// @param id the start in UTC, such as `20261229T020000Z`
 /// @param manifest empty if it is missing, damaged or of a newer format
-/// @param problems why the state is `DAMAGED` or `NEWER`
+/// @param problems why the state is `PARTIAL`, `DAMAGED` or `NEWER`
 public record StoredBackup(
         String id,
         Path directory,
@@ -101,6 +103,30 @@ public record StoredBackup(
 
     public boolean isComplete() {
         return state == State.COMPLETE;
+    }
+
+    /// Describes the state and what the backup lacks. Only a complete one has no `DANGER`.
+    public List<Remark> remarks() {
+        if (!problems.isEmpty() || manifest.isEmpty()) {
+            return problems.stream().map(problem -> new Remark(Tone.DANGER, problem)).toList();
+        }
+        var summary =
+                new Remark(
+                        isComplete() ? Tone.OK : Tone.DANGER,
+                        Phrase.of(
+                                isComplete()
+                                        ? "backup.result.complete"
+                                        : "backup.result.incomplete",
+                                id),
+                        Phrase.of(
+                                "backup.result.detail",
+                                directory.toString(),
+                                items().size(),
+                                new Phrase.Bytes(manifest.get().bytes())));
+        return Stream.concat(
+                        Stream.of(summary),
+                        BackupOmission.remarks(manifest.get().omissions()).stream())
+                .toList();
     }
 
     public Instant startedAt() {

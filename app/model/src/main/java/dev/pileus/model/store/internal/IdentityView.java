@@ -1,8 +1,10 @@
 package dev.pileus.model.store.internal;
 
+import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerCalls.Permission;
+import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.InstantSource;
@@ -38,7 +40,8 @@ public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
         return Observations.of(image)
                 .get(IdentityView.class)
                 .orElseGet(() ->
-                        new IdentityView(applies(image) ? Extent.UNREAD : Extent.BY_CERTIFICATE));
+                        new IdentityView(
+                                applies(image.server()) ? Extent.UNREAD : Extent.BY_CERTIFICATE));
     }
 
     /// Returns the view of a fine-grained identity.
@@ -67,9 +70,29 @@ public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
                         .noneMatch(Set.of("viewer", "operator")::contains);
     }
 
-    private static boolean applies(ClusterImage image) {
-        var method = image.server().authUserMethod();
-        return !method.isEmpty() && !method.equals("unix") && image.capabilities().hasIdentities();
+    /// Asks the server for the current identity's view.
+    ///
+    /// @throws ClientException if that fails
+    public static IdentityView read(ServerApi api, Server server) {
+        var byCertificate = new IdentityView(Extent.BY_CERTIFICATE);
+        try {
+            return applies(server)
+                    ? api.server().permissions().map(IdentityView::granting).orElse(byCertificate)
+                    : byCertificate;
+        } catch (ClientException failed) {
+            // A certificate that is trusted only through a CA has no identity.
+            if (failed.isNotFound() || failed.isBadRequest()) {
+                return byCertificate;
+            }
+            throw failed;
+        }
+    }
+
+    private static boolean applies(Server server) {
+        var method = server.authUserMethod();
+        return !method.isEmpty()
+                && !method.equals("unix")
+                && Capabilities.of(server).hasIdentities();
     }
 
     private static Extent extent(Set<String> granted) {
@@ -95,20 +118,11 @@ public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
 
         @Override
         public IdentityView observe(ServerApi api, ClusterImage image, InstantSource time) {
-            if (!applies(image)) {
-                return new IdentityView(Extent.BY_CERTIFICATE);
-            }
             try {
-                return api.server()
-                        .permissions()
-                        .map(IdentityView::granting)
-                        .orElseGet(() -> new IdentityView(Extent.BY_CERTIFICATE));
+                return read(api, image.server());
             } catch (ClientException failed) {
                 LOG.debug("Cannot read the current identity: {}", failed.getMessage());
-                // A certificate that is trusted only through a CA has no identity.
-                return failed.isNotFound() || failed.isBadRequest()
-                        ? new IdentityView(Extent.BY_CERTIFICATE)
-                        : in(image);
+                return in(image);
             }
         }
     }

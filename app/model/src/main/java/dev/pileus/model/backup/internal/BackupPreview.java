@@ -1,0 +1,79 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a [BackupPlan] shows before it runs.
+///
+/// @param cluster the name of the connection
+record BackupPreview(
+        String cluster,
+        BackupSettings settings,
+        BackupSurvey survey,
+        BackupRoom room,
+        List<Remark> obstacles) {
+
+    boolean isIncomplete() {
+        return survey.omissions().stream().anyMatch(one -> one.reason().isFault());
+    }
+
+    List<Remark> verdicts() {
+        var incomplete =
+                Stream.of(Remark.danger("backup.plan.incomplete")).filter(_ -> isIncomplete());
+        return Stream.concat(incomplete, room.remarks().stream()).toList();
+    }
+
+    List<Remark> cautions() {
+        var cautions = new ArrayList<>(BackupOmission.remarks(survey.omissions()));
+        if (survey.candidates().stream().anyMatch(BackupCandidate::running)) {
+            cautions.add(
+                    new Remark(
+                            Tone.NEUTRAL,
+                            Phrase.of("backup.plan.running"),
+                            Phrase.of("backup.plan.running.detail")));
+        }
+        return cautions;
+    }
+
+    PlanSheet sheet(Messages messages) {
+        return new PlanSheet(
+                messages.text("backup.plan.title", cluster),
+                messages.text("backup.plan.subtitle", settings.folder().toString()),
+                verdicts(),
+                List.of(
+                        messages.text("plan.subject"),
+                        messages.text("plan.action"),
+                        survey.members().isEmpty() ? "" : messages.text("backup.plan.member"),
+                        messages.text("backup.plan.size"),
+                        ""),
+                survey.candidates().stream().map(one -> row(one, messages)).toList(),
+                survey.candidates().isEmpty() ? messages.text("backup.plan.nothing") : "",
+                "",
+                Stream.concat(obstacles.stream(), cautions().stream()).toList(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("backup.plan.run"), obstacles.isEmpty(), false, ""));
+    }
+
+    private PlanSheet.Row row(BackupCandidate one, Messages messages) {
+        var size = room.sizes().get(one.label());
+        return new PlanSheet.Row(
+                one.label(),
+                one.label(),
+                messages.text(
+                        one.volume() == null ? "backup.plan.instance" : "backup.plan.volume",
+                        one.running() ? 1 : 0),
+                one.member(),
+                size == null
+                        ? messages.text("backup.plan.size.unknown")
+                        : messages.quantities().bytes(size),
+                "",
+                Tone.OK);
+    }
+}

@@ -1,0 +1,206 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Project;
+import dev.pileus.api.Server;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.backup.internal.BackupOmission.Reason;
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.store.internal.IdentityView;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// What a backup will hold and lack, as read from the cluster.
+///
+/// @param members empty for a standalone server
+/// @param reachable the settings of the members that answer; a standalone server has the name `""`
+/// @param candidates what can be exported
+record BackupSurvey(
+        Server server,
+        List<String> members,
+        Map<String, Map<String, String>> reachable,
+        ScopeContents inventory,
+        List<BackupCandidate> candidates,
+        List<BackupOmission> omissions) {
+    static final String STAGING_VOLUME = "storage.backups_volume";
+    private static final List<String> SERVER_VOLUMES =
+            List.of(STAGING_VOLUME, "storage.images_volume", "storage.logs_volume");
+
+    /// Matches the sources of disks whose data is on a host or in a Ceph outside any pool.
+    private static final Pattern OUTSIDE_POOLS = Pattern.compile("(/|ceph:|cephfs:).*");
+
+    /// Reads the cluster; blocks.
+    ///
+    /// @throws ClientException if the server, its members or its projects cannot be read
+    static BackupSurvey read(ServerApi api, BackupScope scope) {
+        var reads = new SurveyReads();
+        var server = api.server().get();
+        var listed =
+                server.environment().serverClustered()
+                        ? api.members().list()
+                        : List.<ClusterMember>of();
+        var members = listed.stream().map(ClusterMember::serverName).sorted().toList();
+        var online =
+                listed.stream()
+                        .filter(one -> one.condition() != MemberStatus.OFFLINE)
+                        .map(ClusterMember::serverName)
+                        .toList();
+        var reachable =
+                listed.isEmpty()
+                        ? Map.of("", server.config())
+                        : SurveyReads.byKey(online, member -> probe(api, member));
+        var inventory = ScopeContents.read(api, scope, reads);
+        if (isRestricted(server, api.firstEndpoint(), inventory.projects())
+                || isPartialIdentity(api, server, reads)) {
+            reads.omit(Reason.PARTIAL_VIEW, "", "");
+        }
+        var selected = inventory.selected();
+        members.stream()
+                .filter(member -> !reachable.containsKey(member))
+                .filter(member ->
+                        scope.isEverything()
+                                || selected.stream().anyMatch(one -> one.member().equals(member)))
+                .forEach(member -> reads.omit(Reason.UNREACHABLE, member, ""));
+        var candidates = new ArrayList<BackupCandidate>();
+        for (var one : selected) {
+            hindrance(one, server, reachable)
+                    .ifPresentOrElse(
+                            reason -> reads.omit(reason, one.label(), ""),
+                            () -> candidates.add(one));
+        }
+        omitHostDisks(inventory, reads);
+        if (Capabilities.of(server).hasBuckets() && scope.names().isEmpty()) {
+            omitBuckets(api, inventory, reads);
+        }
+        return new BackupSurvey(
+                server, members, reachable, inventory, List.copyOf(candidates), reads.omissions());
+    }
+
+    /// Returns a member's settings; empty if it does not answer.
+    static Optional<Map<String, String>> probe(ServerApi api, String member) {
+        try {
+            return Optional.of(api.server().get(member).value().config());
+        } catch (ClientException failed) {
+            // A restricted client may be forbidden to address a member.
+            return failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN)
+                    ? Optional.of(Map.of())
+                    : Optional.empty();
+        }
+    }
+
+    /// Returns whether lists may be filtered for this client. Servers show their addresses only to
+    /// administrators, and an authorization scriptlet can hide anything from a remote client.
+    static boolean isRestricted(Server server, Endpoint endpoint, List<Project> projects) {
+        var method = server.authUserMethod();
+        boolean remote =
+                method.isEmpty() ? endpoint instanceof Endpoint.Https : !method.equals("unix");
+        var keys = server.config().keySet();
+        boolean hidesAddress =
+                !keys.contains("core.https_address") && !keys.contains("cluster.https_address");
+        return (remote && (hidesAddress || keys.contains("authorization.scriptlet")))
+                || projects.stream().noneMatch(one -> one.name().equals(Project.DEFAULT));
+    }
+
+    private static boolean isPartialIdentity(ServerApi api, Server server, SurveyReads reads) {
+        return reads.get("auth/identities/current", () -> IdentityView.read(api, server))
+                .filter(view -> view.mayMiss(""))
+                .isPresent();
+    }
+
+    private static Optional<Reason> hindrance(
+            BackupCandidate one, Server server, Map<String, Map<String, String>> reachable) {
+        if (one.isIso() && !Capabilities.of(server).exportsIsoVolumes()) {
+            return Optional.of(Reason.ISO);
+        }
+        // An instance is listed without its devices if its member has not answered.
+        if (one.pool().isEmpty()
+                || !(one.member().isEmpty() || reachable.containsKey(one.member()))) {
+            return Optional.of(Reason.FAILED);
+        }
+        var settings = reachable.getOrDefault(one.member(), Map.of());
+        boolean ofServer =
+                one.volume() != null
+                        && one.project().equals(Project.DEFAULT)
+                        && SERVER_VOLUMES.stream()
+                                .anyMatch(key ->
+                                        (one.pool() + "/" + one.name()).equals(settings.get(key)));
+        return ofServer ? Optional.of(Reason.SERVER_VOLUME) : Optional.empty();
+    }
+
+    private static void omitHostDisks(ScopeContents inventory, SurveyReads reads) {
+        for (var instance : inventory.selectedInstances()) {
+            BackupCandidate.disks(instance)
+                    .map(disk -> disk.getOrDefault("source", ""))
+                    .filter(OUTSIDE_POOLS.asMatchPredicate())
+                    .forEach(source ->
+                            reads.omit(
+                                    Reason.HOST_DISK,
+                                    BackupCandidate.of(instance).label(),
+                                    source));
+        }
+    }
+
+    private static void omitBuckets(ServerApi api, ScopeContents inventory, SurveyReads reads) {
+        for (var pool : inventory.pools()) {
+            // A pool whose driver has no buckets refuses the list.
+            SurveyReads.each(
+                            inventory.owners("features.storage.buckets"),
+                            project ->
+                                    SurveyReads.optional(
+                                            () -> api.volumes().buckets(project, pool.name()))
+                                            .orElse(List.of())
+                                            .stream())
+                    .forEach(bucket ->
+                            reads.omit(
+                                    Reason.BUCKET,
+                                    bucket.project() + "/" + pool.name() + "/" + bucket.name(),
+                                    ""));
+        }
+    }
+
+    /// Returns whether the server sends an archive while it packs it, and so stores nothing. Only
+    /// gzip qualifies: a failure shows only inside the tarball, and Incus never ends an
+    /// uncompressed export whose client has gone.
+    boolean streams(ArchiveFormat format) {
+        return format == ArchiveFormat.GZIP && Capabilities.of(server).streamsExports();
+    }
+
+    BackupManifest.Source source(String name) {
+        var environment = server.environment();
+        return new BackupManifest.Source(
+                name,
+                environment.certificateFingerprint(),
+                environment.server(),
+                environment.serverVersion(),
+                members);
+    }
+
+    /// Lists the cluster again, and omits what has been created, replaced or attached since.
+    void omitNewcomers(ServerApi api, SurveyReads reads) {
+        var known =
+                inventory.selected().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        BackupCandidate::label,
+                                        BackupCandidate::uuid,
+                                        (first, _) -> first));
+        for (var one :
+                reads.list(
+                        "projects",
+                        () -> ScopeContents.read(api, inventory.scope(), reads).selected())) {
+            var uuid = known.get(one.label());
+            if (uuid == null
+                    || !(uuid.isEmpty() || one.uuid().isEmpty() || uuid.equals(one.uuid()))) {
+                reads.omit(Reason.APPEARED, one.label(), "");
+            }
+        }
+    }
+}
