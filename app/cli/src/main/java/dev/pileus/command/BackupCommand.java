@@ -10,7 +10,9 @@ import picocli.CommandLine.Option;
                 "Backs up instances, volumes and their definitions into a folder, and restores them.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
+            BackupRunCommand.class,
             BackupListCommand.class,
+            BackupVerifyCommand.class,
             BackupRestoreCommand.class,
         })
 final class BackupCommand {

@@ -1,13 +1,31 @@
 package dev.pileus.command;
 
+import dev.pileus.api.Json;
 import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
-/// `pileus backup list`: prints the backups of a folder.
-@Command(name = "list", description = "Lists the backups in a folder, newest first.")
+/// `pileus backup list`: prints the backups of a folder, or the contents of one.
+@Command(
+        name = "list",
+        description =
+                "Lists the backups in a folder, newest first, or the archives of one. Needs no cluster.")
 final class BackupListCommand extends ConsoleCommand {
+    private static final int JSON_VERSION = 1;
+
+    enum Format {
+        TEXT,
+        JSON
+    }
+
     @Option(
             names = "--from",
             required = true,
@@ -15,12 +33,76 @@ final class BackupListCommand extends ConsoleCommand {
             description = "the folder of the backups")
     Path from = Path.of("");
 
+    @Option(names = "--format", paramLabel = "text|json", description = "default: text")
+    Format format = Format.TEXT;
+
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "list the archives of this backup")
+    String id = "";
+
     @Override
     protected int run(Invocation invocation) {
-        for (var backup : new BackupFolder(from).list()) {
-            invocation.println(
-                    backup.id() + "  " + invocation.messages().text(backup.state().words()));
+        var folder = new BackupFolder(from);
+        var backups = id.isEmpty() ? folder.list() : List.of(folder.read(id));
+        var messages = invocation.messages();
+        if (format == Format.JSON) {
+            var document = Json.mapper().createObjectNode().put("version", JSON_VERSION);
+            var entries = document.putArray("backups");
+            backups.forEach(backup -> describe(backup, entries.addObject(), messages));
+            invocation.out().println(Printable.line(document.toString()));
+        } else if (backups.isEmpty()) {
+            invocation.println(Phrase.of("backup.none", from.toString()));
+        } else if (id.isEmpty()) {
+            var heads =
+                    Stream.of("id", "state", "cluster", "scope", "archives", "size")
+                            .map(head -> messages.text("backup.list." + head))
+                            .toList();
+            Printable.table(
+                            Stream.concat(
+                                            Stream.of(heads),
+                                            backups.stream().map(one -> row(one, messages)))
+                                    .toList())
+                    .forEach(invocation::println);
+        } else {
+            var backup = backups.getFirst();
+            Printable.table(
+                            backup.items().stream()
+                                    .map(item ->
+                                            List.of(
+                                                    item.label(),
+                                                    messages.quantities().bytes(item.bytes()),
+                                                    item.file()))
+                                    .toList())
+                    .forEach(invocation::println);
+            PlanText.remarks(backup.remarks(), messages).forEach(invocation::println);
         }
         return 0;
+    }
+
+    private static List<String> row(StoredBackup backup, Messages messages) {
+        var manifest = backup.manifest();
+        return List.of(
+                backup.id(),
+                messages.text(backup.state().words()),
+                manifest.map(one -> one.cluster().name()).orElse(""),
+                manifest.map(one -> messages.text(one.scope().words())).orElse(""),
+                manifest.map(one -> messages.quantities().number(one.items().size())).orElse(""),
+                manifest.map(one -> messages.quantities().bytes(one.bytes())).orElse(""));
+    }
+
+    /// Adds the manifest without the server's records, whose configuration may hold secrets.
+    private static void describe(StoredBackup backup, ObjectNode entry, Messages messages) {
+        entry.put("id", backup.id())
+                .put("state", backup.state().id())
+                .put("path", backup.directory().toString());
+        var problems = entry.putArray("problems");
+        backup.problems().forEach(problem -> problems.add(messages.text(problem)));
+        backup.manifest()
+                .ifPresent(manifest -> {
+                    ObjectNode fields = Json.mapper().valueToTree(manifest);
+                    fields.path("items")
+                            .forEach(item ->
+                                    ((ObjectNode) item).remove(List.of("instance", "volume")));
+                    entry.put("bytes", manifest.bytes()).setAll(fields);
+                });
     }
 }

@@ -1,0 +1,64 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.BackupManifest;
+import dev.pileus.model.backup.internal.BackupVerifier;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pileus backup verify`: reads backups, and compares every file with its checksum.
+@Command(
+        name = "verify",
+        description = {
+            "Compares every file of the backups with its checksum. Needs no cluster.",
+            "Exits with 0 if all are complete and intact, and with 1 otherwise or if there is none."
+        })
+final class BackupVerifyCommand extends ConsoleCommand {
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "DIR",
+            description = "the folder of the backups")
+    Path from = Path.of("");
+
+    @Parameters(paramLabel = "ID", description = "only these backups; latest is the newest")
+    List<String> ids = new ArrayList<>();
+
+    @Override
+    protected int run(Invocation invocation) {
+        var folder = new BackupFolder(from);
+        var backups = ids.isEmpty() ? folder.list() : ids.stream().map(folder::read).toList();
+        if (backups.isEmpty()) {
+            throw new CommandFailure(Phrase.of("backup.none", from.toString()));
+        }
+        long failed = backups.stream().filter(backup -> !verify(backup, invocation)).count();
+        if (failed > 0) {
+            throw new CommandFailure(Phrase.of("backup.verify.failed", failed, backups.size()));
+        }
+        return 0;
+    }
+
+    private static boolean verify(StoredBackup backup, Invocation invocation) {
+        var line = new ProgressLine(invocation);
+        double total = backup.manifest().map(BackupManifest::bytes).orElse(0L);
+        var activity = Phrase.of("backup.verify.progress", backup.id());
+        var problems = BackupVerifier.verify(backup, bytes -> line.show(activity, bytes / total));
+        line.clear();
+        problems.forEach(problem ->
+                invocation.println(backup.id() + ": " + invocation.messages().text(problem)));
+        if (problems.isEmpty()) {
+            invocation.println(Phrase.of("backup.verify.intact", backup.id()));
+            if (!backup.isComplete()) {
+                PlanText.remarks(backup.remarks(), invocation.messages())
+                        .forEach(invocation::println);
+            }
+        }
+        return problems.isEmpty() && backup.isComplete();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.testkit.RealCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Runs `pileus backup` against a test cluster, into one folder.
+record BackupFixture(RealCluster cluster, Path home, Path folder) {
+    BackupFixture(RealCluster cluster, Path home) {
+        this(cluster, home, home.resolve("backups"));
+    }
+
+    BackupFixture into(Path other) {
+        return new BackupFixture(cluster, home, other);
+    }
+
+    /// Runs the stock client with the words of a line.
+    String client(String line) {
+        return cluster.client(line.split(" ", -1));
+    }
+
+    InProcessCommand.Result pileus(String... arguments) {
+        return InProcessCommand.in(home.resolve("pileus")).run(arguments);
+    }
+
+    List<String> arguments(String... more) {
+        return Stream.concat(
+                        Stream.of(
+                                "backup",
+                                "run",
+                                "--connect=unix:" + cluster.socket("m1"),
+                                "--to=" + folder),
+                        Stream.of(more))
+                .toList();
+    }
+
+    InProcessCommand.Result run(String... more) {
+        return pileus(arguments(more).toArray(String[]::new));
+    }
+
+    InProcessCommand.Result runWithToken(String token) {
+        return pileus(
+                "backup",
+                "run",
+                "--connect=https://" + cluster.member("m1").hostAndPort(),
+                "--token=" + token,
+                "--to=" + folder);
+    }
+
+    StoredBackup complete(String... more) {
+        var result = run(more);
+        assertThat(result.status()).as(result.toString()).isZero();
+        assertWhole(latest());
+        return latest();
+    }
+
+    /// Requires that a run has failed with an incomplete backup, and returns its omissions.
+    List<String> incomplete(InProcessCommand.Result result) {
+        assertThat(result.status()).as(result.toString()).isEqualTo(1);
+        assertThat(result.err()).contains("is incomplete");
+        assertThat(latest().directory().toString()).endsWith("-incomplete");
+        assertThat(verify(latest()).status()).isEqualTo(1);
+        assertThat(verify(latest()).out()).contains("All files match", "is incomplete");
+        return omissions(latest());
+    }
+
+    void assertWhole(StoredBackup backup) {
+        var result = verify(backup);
+        assertThat(result.status()).as(result.toString()).isZero();
+    }
+
+    InProcessCommand.Result verify(StoredBackup backup) {
+        return pileus("backup", "verify", "--from=" + folder, backup.id());
+    }
+
+    StoredBackup latest() {
+        return new BackupFolder(folder).read("latest");
+    }
+
+    static List<String> omissions(StoredBackup backup) {
+        return backup.manifest().orElseThrow().omissions().stream()
+                .map(one -> (one.reason().id() + " " + one.subject()).strip())
+                .toList();
+    }
+}
