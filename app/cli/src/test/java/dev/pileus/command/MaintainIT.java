@@ -207,23 +207,9 @@ class MaintainIT {
     }
 
     private Process launch(String name, String... words) throws IOException {
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-Duser.home=" + home,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                CommandMain.class.getName()));
-        command.addAll(List.of(arguments(with(words, "--lang=en"))));
-        var builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(home.resolve(name).toFile());
-        builder.environment().put("HOME", home.toString());
-        builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        processes.add(builder.start());
+        processes.add(
+                SeparateCommand.start(
+                        home, home.resolve(name), List.of(arguments(with(words, "--lang=en")))));
         return processes.getLast();
     }
 

@@ -1,0 +1,253 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Faults during `pileus backup run` on Incus, which streams gzip and stores zstd first. A wrapper
+/// of the server's compressors holds an export halfway. After each fault an earlier backup is
+/// whole, and the next run succeeds and leaves nothing behind.
+@RealIncus
+class BackupFaultsIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @TempDir static Path tools;
+    private static IncusCluster cluster;
+
+    @TempDir Path home;
+    private BackupFixture backups;
+    private StoredBackup earlier;
+    private final List<Process> processes = new ArrayList<>();
+
+    @BeforeAll
+    static void startCluster() throws IOException {
+        for (var name : List.of("gzip", "pigz", "zstd")) {
+            var script =
+"""
+#!/bin/sh
+mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
+/usr/bin/%2$s -c | {
+    dd bs=1k count=200 iflag=fullblock status=none
+    touch %1$s/held
+    while [ -e %1$s/held ]; do sleep 0.05; done
+    cat
+}
+"""
+                            .formatted(
+                                    tools,
+                                    name.replace("pigz", "gzip"),
+                                    name.equals("pigz") ? "\"$1\"" : "\"$@\"");
+            Files.setPosixFilePermissions(
+                    Files.writeString(tools.resolve(name), script),
+                    PosixFilePermissions.fromString("rwx------"));
+        }
+        cluster = IncusCluster.start(ClusterOptions.size(1));
+        cluster.client("init", RealCluster.IMAGE, "web");
+        cluster.client(
+                "query",
+                "--wait",
+                "-X",
+                "POST",
+                "/1.0/instances/web/backups",
+                "-d",
+                "{\"name\":\"mine\"}");
+        cluster.stopDaemon("m1");
+        cluster.wrapDaemon("m1", "sh", "-c", "PATH=" + tools + ":$PATH exec \"$@\"", "sh");
+        cluster.startDaemon("m1");
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void takeABackup() {
+        backups = new BackupFixture(cluster, home);
+        earlier = backups.complete();
+    }
+
+    @AfterEach
+    void recovers() throws IOException {
+        processes.forEach(Process::destroyForcibly);
+        release();
+        backups.complete();
+        backups.assertWhole(earlier);
+        assertThat(backups.folder()).isDirectoryNotContaining("glob:**.partial");
+        assertThat(onServer()).contains("mine").doesNotContain("pileus-");
+        await().atMost(TIMEOUT)
+                .until(() -> !backups.client("operation list -f csv").contains("RUNNING"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "zstd"})
+    void aKilledRunLeavesNoBackup(String compression) throws Exception {
+        held(compression).destroyForcibly().waitFor();
+
+        assertThat(new BackupFolder(backups.folder()).list())
+                .extracting(StoredBackup::state)
+                .containsExactly(StoredBackup.State.PARTIAL, StoredBackup.State.COMPLETE);
+        assertThat(onServer().contains("pileus-")).isEqualTo(compression.equals("zstd"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "zstd"})
+    void aCancelledRunIsIncomplete(String compression) throws Exception {
+        var run = held(compression);
+        run.destroy();
+
+        assertThat(run.waitFor()).isNotZero();
+        assertThat(BackupFixture.omissions(backups.latest()))
+                .containsExactly("cancelled default/web");
+        assertThat(onServer()).doesNotContain("pileus-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "zstd"})
+    void aCutConnectionGivesAnIncompleteBackup(String compression) throws Exception {
+        var run = held(compression);
+        cluster.killDaemon("m1");
+        int status = run.waitFor();
+        cluster.startDaemon("m1");
+
+        assertThat(status).isEqualTo(1);
+        assertThat(BackupFixture.omissions(backups.latest()))
+                .contains("failed default/web", "unread /1.0/projects");
+        assertThat(backups.latest().directory().resolve("instances")).doesNotExist();
+    }
+
+    @Test
+    void otherRunsLeaveALiveOneAlone() throws Exception {
+        var first = held("zstd");
+
+        var second = backups.run();
+        assertThat(second.status()).isEqualTo(1);
+        assertThat(second.err()).contains("Another run is writing");
+        backups.into(home.resolve("other")).complete("--compression=zstd");
+
+        release();
+        assertThat(first.waitFor()).isZero();
+    }
+
+    @Test
+    void namesAnInstanceThatIsCreatedMeanwhile() throws Exception {
+        var run = held("gzip");
+        backups.client("init --empty late");
+        release();
+        int status = run.waitFor();
+        backups.client("delete late");
+
+        assertThat(status).isEqualTo(1);
+        assertThat(BackupFixture.omissions(backups.latest()))
+                .containsExactly("appeared default/late");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "zstd"})
+    void aFullFolderKeepsItsBackups(String compression) throws IOException {
+        var small = backups.into(Files.createDirectory(home.resolve("small")));
+        try (var _ = mount(small.folder(), earlier.items().getFirst().bytes() * 3 / 2)) {
+            var first = small.complete("--compression=" + compression);
+
+            var second = small.run("--compression=" + compression);
+            assertThat(second.out()).contains("may not fit");
+            assertThat(small.incomplete(second)).containsExactly("failed default/web");
+
+            Command.of("cp", "/dev/zero", small.folder() + "/filler").run();
+            assertThat(small.run("--compression=" + compression).err())
+                    .contains("No backup was stored");
+            assertThat(small.folder()).isDirectoryNotContaining("glob:**.partial");
+            small.assertWhole(first);
+        }
+    }
+
+    @Test
+    void refusesTheTruncatedArchiveOfAFullServer() throws IOException {
+        long size = backups.complete("--compression=zstd").items().getFirst().bytes();
+        try (var _ =
+                mount(cluster.member("m1").stateDir().resolve("backups/instances"), size - 8192)) {
+            var result = backups.run("--compression=zstd");
+
+            assertThat(backups.incomplete(result)).containsExactly("failed default/web");
+            assertThat(result.out()).contains("truncated");
+        }
+    }
+
+    @Test
+    void runsUnattendedOnProductionButNotReadOnly() throws IOException {
+        mark(true);
+        assertThat(backups.run().status()).isEqualTo(4);
+        mark(false);
+        backups.complete();
+    }
+
+    private void mark(boolean readOnly) throws IOException {
+        ConnectionBook.in(home.resolve("pileus"))
+                .save(
+                        new SavedConnection(
+                                "prod",
+                                List.of(new Endpoint.Unix(cluster.socket("m1"))),
+                                Optional.empty(),
+                                new IdentityChoice.Own(),
+                                "",
+                                new ConnectionMark(Purpose.PRODUCTION, readOnly)));
+    }
+
+    private String onServer() {
+        return backups.client("query /1.0/instances/web/backups");
+    }
+
+    /// Starts a run in another process, and returns when its export is halfway.
+    private Process held(String compression) throws IOException {
+        Files.writeString(tools.resolve("hold"), "");
+        var run =
+                SeparateCommand.start(
+                        home,
+                        home.resolve("log"),
+                        backups.arguments("--compression=" + compression));
+        processes.add(run);
+        await().atMost(TIMEOUT).until(() -> Files.exists(tools.resolve("held")) || !run.isAlive());
+        assertThat(run.isAlive()).as(Files.readString(home.resolve("log"))).isTrue();
+        return run;
+    }
+
+    private static void release() throws IOException {
+        Files.deleteIfExists(tools.resolve("held"));
+    }
+
+    private static Closeable mount(Path folder, long bytes) {
+        Command.of("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", folder.toString())
+                .output();
+        return () -> Command.of("umount", "--lazy", folder.toString()).output();
+    }
+}
