@@ -83,7 +83,7 @@ public final class BackupAge {
         return remarks;
     }
 
-    private static Optional<Instant> newestCopy(DataIdentity data, BackupInventory inventory) {
+    private static Optional<Instant> newestCopy(DataIdentity data, BackupCoverage inventory) {
         return isKnownByNameOnly(data)
                 ? inventory.copies().entrySet().stream()
                         .filter(one -> one.getKey().name().equals(data.name()))

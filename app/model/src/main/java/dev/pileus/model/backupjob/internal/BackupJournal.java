@@ -77,7 +77,7 @@ public final class BackupJournal {
                     content.setup(),
                     content.setUpAt(),
                     content.runs(),
-                    BackupInventory.take(file, content.runs(), BackupStatus.scope(content.setup())),
+                    BackupCoverage.take(file, content.runs(), BackupStatus.scope(content.setup())),
                     predecessor().isPresent(),
                     faults.stream().findFirst());
         } catch (FailedException e) {

@@ -23,7 +23,7 @@ public record BackupStatus(
         Optional<BackupSetup> setup,
         Instant setUpAt,
         List<RecordedRun> runs,
-        BackupInventory inventory,
+        BackupCoverage inventory,
         boolean replaced,
         Optional<Phrase> fault) {
     public BackupStatus {
@@ -35,7 +35,7 @@ public record BackupStatus(
                 Optional.empty(),
                 Instant.EPOCH,
                 List.of(),
-                BackupInventory.EMPTY,
+                BackupCoverage.EMPTY,
                 false,
                 Optional.of(reason));
     }

@@ -8,7 +8,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.model.backup.internal.BackupScope;
-import dev.pileus.model.backupjob.internal.BackupInventory;
+import dev.pileus.model.backupjob.internal.BackupCoverage;
 import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.backupjob.internal.RecordedRun;
 import dev.pileus.model.connections.IdentityChoice;
@@ -155,7 +155,7 @@ class FleetBoardTest {
     }
 
     private Optional<String> backup(Optional<RecordedRun> last, String... hanging) {
-        var inventory = new BackupInventory(last, Map.of(), List.of(hanging));
+        var inventory = new BackupCoverage(last, Map.of(), List.of(hanging));
         return LastBackup.of(
                         new BackupStatus(
                                 Optional.empty(),

@@ -23,16 +23,16 @@ import tools.jackson.core.JacksonException;
 /// @param last the newest complete backup of the wanted scope
 /// @param copies for each thing, the start of the newest backup that holds it
 /// @param unanswered the folders that hang, whose backups do not count
-public record BackupInventory(
+public record BackupCoverage(
         Optional<RecordedRun> last, Map<DataIdentity, Instant> copies, List<String> unanswered) {
-    static final BackupInventory EMPTY = new BackupInventory(Optional.empty(), Map.of(), List.of());
+    static final BackupCoverage EMPTY = new BackupCoverage(Optional.empty(), Map.of(), List.of());
 
-    public BackupInventory {
+    public BackupCoverage {
         copies = Map.copyOf(copies);
         unanswered = List.copyOf(unanswered);
     }
 
-    static BackupInventory take(JournalFile file, List<RecordedRun> runs, BackupScope scope) {
+    static BackupCoverage take(JournalFile file, List<RecordedRun> runs, BackupScope scope) {
         Optional<RecordedRun> last = Optional.empty();
         var copies = new HashMap<DataIdentity, Instant>();
         var unanswered = new ArrayList<String>();
@@ -59,7 +59,7 @@ public record BackupInventory(
                 // A backup of unknown content does not count.
             }
         }
-        return new BackupInventory(last, copies, unanswered);
+        return new BackupCoverage(last, copies, unanswered);
     }
 
     private static boolean isIntact(RecordedRun run, List<JournalFile.Holding> wanted)
