@@ -47,6 +47,14 @@ public record BackupManifest(
         return omissions.stream().noneMatch(one -> one.reason().isFault());
     }
 
+    /// Returns the names of the files that the run has written, ending with the manifest.
+    public List<String> files() {
+        return Stream.concat(
+                        items.stream().map(BackupItem::file),
+                        Stream.of(BackupDefinitions.FILE, ChecksumFile.NAME, FILE))
+                .toList();
+    }
+
     /// Returns the size of all archives.
     public long bytes() {
         return items.stream().mapToLong(BackupItem::bytes).sum();

@@ -118,6 +118,30 @@ public final class BackupPlan implements PlannedChange {
         return preview.survey().source(preview.cluster());
     }
 
+    /// Returns the backup that the run is expected to store, without sizes and checksums.
+    public StoredBackup expected() {
+        var id = BackupFolder.ID.format(preparedAt);
+        var items =
+                preview.survey().candidates().stream()
+                        .map(one -> one.stored("archive", 0, ""))
+                        .toList();
+        var manifest =
+                new BackupManifest(
+                        BackupManifest.VERSION,
+                        preparedAt,
+                        preparedAt,
+                        cluster(),
+                        settings().scope(),
+                        items,
+                        preview.survey().omissions());
+        return new StoredBackup(
+                id,
+                settings().folder().resolve(id + BackupFolder.PARTIAL),
+                isIncomplete() ? StoredBackup.State.INCOMPLETE : StoredBackup.State.COMPLETE,
+                Optional.of(manifest),
+                List.of());
+    }
+
     /// Returns whether the backup is already known to become incomplete.
     public boolean isIncomplete() {
         return preview.isIncomplete();

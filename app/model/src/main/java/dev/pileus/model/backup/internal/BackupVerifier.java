@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /// Compares the files of a backup with their checksums. Needs no cluster.
 public final class BackupVerifier {
@@ -22,14 +23,29 @@ public final class BackupVerifier {
 
     private BackupVerifier() {}
 
-    /// Reads all files, and returns the damage found. An incomplete backup may have none.
+    /// Reads all files, sets or clears the [DamageMark], and returns the damage found. An
+    /// incomplete backup may have none.
     ///
     /// @param progress receives the bytes read so far, and may throw to cancel
     public static List<Phrase> verify(StoredBackup backup, LongConsumer progress) {
         if (backup.state() == StoredBackup.State.PARTIAL) {
             return backup.problems();
         }
-        var current = StoredBackup.read(backup.id(), backup.directory());
+        try (var _ = backup.hold()) {
+            var current = StoredBackup.read(backup.id(), backup.directory());
+            var problems = problems(current, progress);
+            return current.state() == StoredBackup.State.NEWER
+                            || Files.notExists(backup.directory().resolve(BackupManifest.FILE))
+                    ? problems
+                    : Stream.concat(
+                                    problems.stream(),
+                                    DamageMark.update(backup.directory(), !problems.isEmpty())
+                                            .stream())
+                            .toList();
+        }
+    }
+
+    private static List<Phrase> problems(StoredBackup current, LongConsumer progress) {
         var problems = new ArrayList<Phrase>();
         long read = 0;
         for (var item : current.items()) {

@@ -4,6 +4,7 @@ import dev.pileus.base.internal.DurableFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
@@ -17,7 +18,7 @@ import java.util.List;
 
 /// Creates files and folders for their owner alone. Never changes a mode afterwards, which many
 /// shares and removable disks refuse.
-final class OwnerFiles {
+public final class OwnerFiles {
     private OwnerFiles() {}
 
     /// Creates a folder, and any missing parents, durably. On Windows its files inherit its ACL.
@@ -48,6 +49,15 @@ final class OwnerFiles {
         createFolder(DurableFiles.directory(file));
         Files.deleteIfExists(file);
         return new FileOutputStream(Files.createFile(file, mode(file, "rw-------")).toFile());
+    }
+
+    /// Creates an empty file durably, unless it exists.
+    public static void touch(Path file) throws IOException {
+        try {
+            DurableFiles.syncName(Files.createFile(file, mode(file, "rw-------")));
+        } catch (FileAlreadyExistsException exists) {
+            // Leaves it as it is, since it may be locked.
+        }
     }
 
     /// Writes a text durably, but not atomically.

@@ -84,6 +84,9 @@ public record StoredBackup(
                 manifest.items().stream()
                         .flatMap(item -> BackupVerifier.checkSize(directory, item).stream())
                         .toList();
+        if (problems.isEmpty() && DamageMark.isSet(directory)) {
+            problems = List.of(Phrase.of("retention.marked"));
+        }
         var intact = manifest.isComplete() ? State.COMPLETE : State.INCOMPLETE;
         return new StoredBackup(
                 id,
@@ -143,13 +146,9 @@ public record StoredBackup(
         return directory.resolve(item.file());
     }
 
-    /// Returns the files that the run has written, ending with the manifest.
-    public List<Path> files() {
-        return Stream.concat(
-                        items().stream().map(BackupItem::file),
-                        Stream.of(BackupDefinitions.FILE, ChecksumFile.NAME, BackupManifest.FILE))
-                .map(directory::resolve)
-                .toList();
+    /// Keeps retention from deleting in this backup's folder until the result is closed.
+    public BackupFolder.Lock hold() {
+        return ReaderLock.hold(directory);
     }
 
     /// Reads the definitions.
