@@ -1,0 +1,91 @@
+package dev.pileus.model.retention.internal;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Deletes old backups, and never one that it has not shown as to be deleted.
+public record PrunePlan(Retention retention, List<RetentionDecision> shown)
+        implements PlannedChange {
+    public PrunePlan {
+        shown = List.copyOf(shown);
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        var rows =
+                shown.stream()
+                        .map(one ->
+                                new PlanSheet.Row(
+                                        one.name(),
+                                        one.name(),
+                                        messages.text(one.action()),
+                                        "",
+                                        "",
+                                        messages.text(one.why()),
+                                        one.isKept() ? Tone.OK : Tone.DANGER))
+                        .toList();
+        return new PlanSheet(
+                messages.text("retention.title"),
+                messages.text(Phrase.of("retention.subtitle", retention.policy().words())),
+                List.of(),
+                List.of(
+                        messages.text("retention.backup"),
+                        messages.text("plan.action"),
+                        "",
+                        "",
+                        messages.text("plan.why")),
+                rows,
+                "",
+                "",
+                obstacles(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("retention.delete"), obstacles().isEmpty(), true, ""));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return shown.stream().allMatch(RetentionDecision::isKept)
+                ? List.of(Remark.neutral("retention.nothing"))
+                : List.of();
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return true;
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("retention.title"));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var agreed =
+                shown.stream()
+                        .filter(one -> !one.isKept())
+                        .map(RetentionDecision::name)
+                        .collect(Collectors.toSet());
+        try (var _ = retention.folder().lock()) {
+            var remarks =
+                    retention.delete(
+                            retention.decide(Retention.Listener.of(progress)).stream()
+                                    .filter(one -> one.isKept() || agreed.contains(one.name()))
+                                    .toList());
+            return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
+        } catch (FailedException e) {
+            return Outcome.failed(List.of(new Remark(Tone.DANGER, e.words())));
+        }
+    }
+}

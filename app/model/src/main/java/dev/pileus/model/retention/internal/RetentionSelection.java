@@ -1,0 +1,162 @@
+package dev.pileus.model.retention.internal;
+
+import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupManifest;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides which backups of one cluster are kept. Touches no file. Used once.
+///
+/// Each scope is a series of its own. Then backups are added until everything in a deleted one has
+/// a good copy in a kept one. A damaged copy takes its backup out of the count, and the decision
+/// starts again.
+final class RetentionSelection {
+    private final List<StoredBackup> backups;
+    private final RetentionPolicy policy;
+    private final Clock clock;
+    private final BiPredicate<StoredBackup, BackupItem> isGood;
+    private final Map<Path, Boolean> checked = new HashMap<>();
+    private final Set<Path> damaged = new HashSet<>();
+    private final Map<Path, List<Phrase>> reasons = new HashMap<>();
+
+    private record Copy(StoredBackup backup, BackupItem item) {}
+
+    /// Creates the selection.
+    ///
+    /// @param isGood verifies an archive; called once for each on which a deletion relies
+    RetentionSelection(
+            List<StoredBackup> backups,
+            RetentionPolicy policy,
+            Clock clock,
+            BiPredicate<StoredBackup, BackupItem> isGood) {
+        this.backups =
+                backups.stream()
+                        .sorted(Comparator.comparing(StoredBackup::startedAt).reversed())
+                        .toList();
+        this.policy = policy;
+        this.clock = clock;
+        this.isGood = isGood;
+    }
+
+    /// Returns a decision for each backup, newest first.
+    List<RetentionDecision> decide() {
+        List<StoredBackup> counted;
+        do {
+            reasons.clear();
+            backups.forEach(one ->
+                    exemption(one).ifPresent(why -> reasons.put(one.directory(), List.of(why))));
+            counted = backups.stream().filter(one -> !isKept(one)).toList();
+            counted.stream()
+                    .collect(Collectors.groupingBy(one -> one.manifest().orElseThrow().scope()))
+                    .values()
+                    .forEach(this::applyPolicy);
+        } while (!keepLastCopies(counted));
+        return backups.stream()
+                .map(one ->
+                        new RetentionDecision(
+                                one,
+                                reasons.getOrDefault(one.directory(), List.of()),
+                                damaged.contains(one.directory())))
+                .toList();
+    }
+
+    /// Returns why a backup is neither counted nor deleted.
+    private Optional<Phrase> exemption(StoredBackup backup) {
+        var state =
+                damaged.contains(backup.directory()) ? StoredBackup.State.DAMAGED : backup.state();
+        if (state != StoredBackup.State.COMPLETE && state != StoredBackup.State.INCOMPLETE) {
+            return Optional.of(Phrase.of("retention.uncounted", state.words()));
+        }
+        if (backup.startedAt().isAfter(clock.instant())) {
+            return Optional.of(Phrase.of("retention.future"));
+        }
+        return Optional.of(policy.words()).filter(_ -> policy.keepsAll());
+    }
+
+    /// Counts complete backups among themselves, and incomplete ones among all, so that only
+    /// complete ones displace others of both kinds.
+    private void applyPolicy(List<StoredBackup> series) {
+        var amongComplete = select(series.stream().filter(StoredBackup::isComplete));
+        var amongAll = select(series.stream());
+        for (var backup : series) {
+            var why = (backup.isComplete() ? amongComplete : amongAll).get(backup.startedAt());
+            if (why != null) {
+                reasons.put(backup.directory(), why);
+            }
+        }
+    }
+
+    private Map<Instant, List<Phrase>> select(Stream<StoredBackup> series) {
+        return policy.select(
+                series.map(StoredBackup::startedAt).distinct().toList(), clock.getZone());
+    }
+
+    /// Returns false if a copy that would remain is damaged.
+    private boolean keepLastCopies(List<StoredBackup> counted) {
+        var survivors = new HashMap<DataIdentity, Copy>();
+        // Prefers complete backups, so that a damaged one is found before it displaces a good one.
+        counted.stream()
+                .filter(this::isKept)
+                .sorted(Comparator.comparing(one -> !one.isComplete()))
+                .forEach(one -> addCopies(one, survivors));
+        for (var backup : counted.stream().filter(one -> !isKept(one)).toList()) {
+            var held = backup.items().stream().map(BackupItem::identity).toList();
+            var unique = held.stream().filter(data -> !survivors.containsKey(data)).toList();
+            if (!unique.isEmpty()) {
+                reasons.put(
+                        backup.directory(),
+                        List.of(Phrase.of("retention.lastCopy", DataIdentity.names(unique))));
+                addCopies(backup, survivors);
+            } else if (!Stream.concat(successor(backup, counted), held.stream().map(survivors::get))
+                    .allMatch(this::verify)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns the archives of the newest complete backup of the same series, which must be whole
+    /// before an older one goes.
+    private static Stream<Copy> successor(StoredBackup backup, List<StoredBackup> counted) {
+        var scope = backup.manifest().map(BackupManifest::scope);
+        return counted.stream()
+                .filter(one ->
+                        one.isComplete() && one.manifest().map(BackupManifest::scope).equals(scope))
+                .limit(1)
+                .flatMap(one -> one.items().stream().map(item -> new Copy(one, item)));
+    }
+
+    private static void addCopies(StoredBackup backup, Map<DataIdentity, Copy> survivors) {
+        backup.items()
+                .forEach(item -> survivors.putIfAbsent(item.identity(), new Copy(backup, item)));
+    }
+
+    private boolean verify(Copy copy) {
+        boolean good =
+                checked.computeIfAbsent(
+                        copy.backup().file(copy.item()),
+                        _ -> isGood.test(copy.backup(), copy.item()));
+        if (!good) {
+            damaged.add(copy.backup().directory());
+        }
+        return good;
+    }
+
+    private boolean isKept(StoredBackup backup) {
+        return reasons.containsKey(backup.directory());
+    }
+}
