@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
             BackupListCommand.class,
             BackupVerifyCommand.class,
             BackupRestoreCommand.class,
+            BackupPruneCommand.class,
+            BackupScheduleCommand.class,
+            BackupJobCommand.class,
         })
 final class BackupCommand {
     @Option(

@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backupjob.internal.JobAccess;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.connections.ConnectionBook;
@@ -11,6 +12,7 @@ import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.fleet.internal.FleetEntry;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
@@ -55,6 +57,19 @@ public final class ConnectOptions {
             order = 801,
             description = "read the passphrase of the client key from this file")
     private @Nullable Path passphraseFile;
+
+    /// Returns the options with which a schedule was set up.
+    static ConnectOptions of(JobAccess access) {
+        var options = new ConnectOptions();
+        options.target = access.parsedTarget();
+        options.via.route = access.route().map(Route::parse).orElse(null);
+        options.passphraseFile = access.passphraseFile().map(Path::of).orElse(null);
+        return options;
+    }
+
+    Optional<Path> passphraseFile() {
+        return Optional.ofNullable(passphraseFile);
+    }
 
     /// Returns the cluster that `--connect` names; empty if the option is not given.
     public Optional<Target> target() {

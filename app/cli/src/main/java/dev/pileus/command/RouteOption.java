@@ -18,7 +18,7 @@ final class RouteOption {
             order = 799,
             description =
                     "go through the bastion ssh://USER@HOST or a proxy URL, or direct; saved with a token or login")
-    private @Nullable Route route;
+    @Nullable Route route;
 
     boolean isGiven() {
         return route != null;

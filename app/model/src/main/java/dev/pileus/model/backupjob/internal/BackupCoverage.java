@@ -2,6 +2,7 @@ package dev.pileus.model.backupjob.internal;
 
 import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.DamageMark;
 import dev.pileus.model.change.internal.DataIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +67,9 @@ public record BackupCoverage(
             throws TimeoutException {
         var directory = Path.of(run.folder(), run.backup());
         var checks = new ArrayList<Callable<Boolean>>();
-        checks.add(() -> Files.exists(directory.resolve(BackupManifest.FILE)));
+        checks.add(() ->
+                Files.exists(directory.resolve(BackupManifest.FILE))
+                        && !DamageMark.isSet(directory));
         wanted.forEach(
                 one -> checks.add(() -> Files.size(directory.resolve(one.file())) == one.bytes()));
         return FolderProbe.SHARED.passes(run.folder(), checks);

@@ -1,6 +1,7 @@
 package dev.pileus.model.backupjob.internal;
 
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backupjob.internal.JournalFile.Content;
 import dev.pileus.model.backupjob.internal.RecordedRun.Result;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -32,6 +33,17 @@ public final class BackupJournal {
 
     public Optional<BackupSetup> setup() {
         return file.read().flatMap(Content::setup);
+    }
+
+    public BackupSetup requireSetup() {
+        return setup().orElseThrow(() -> new FailedException(Phrase.of("backupjob.notSetUp")));
+    }
+
+    /// Returns the set-up, or fails if its folder is gone.
+    public BackupSetup mountedSetup() {
+        var setup = requireSetup();
+        setup.requireFolder();
+        return setup;
     }
 
     /// Returns how scheduled runs connect.
@@ -88,6 +100,13 @@ public final class BackupJournal {
     /// Records the start of a run. Closing the result without an outcome records it as killed.
     public RunRecorder begin(Path folder, BackupScope scope, boolean scheduled, Instant now) {
         return new RunRecorder(this, folder, scope, scheduled, now);
+    }
+
+    /// Records a run by hand that has failed before it began.
+    public void recordFailure(BackupSettings settings, Phrase reason, Instant now) {
+        try (var recorder = begin(settings.folder(), settings.scope(), false, now)) {
+            recorder.failed(reason);
+        }
     }
 
     private Content current() {

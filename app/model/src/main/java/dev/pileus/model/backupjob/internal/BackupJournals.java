@@ -7,7 +7,6 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,27 +50,12 @@ public record BackupJournals(Path configuration) {
         return new BackupJournal(this, file, cluster);
     }
 
-    /// Finds the journal of a cluster that cannot be asked: by the pinned certificate, or without
-    /// one by the connection's name. Returns empty if that is ambiguous.
+    /// Finds the journal for a connection that cannot be opened; empty if that is ambiguous.
     public Optional<BackupJournal> find(SavedConnection connection) {
-        Predicate<ClusterTraits> named = one -> one.connections().contains(connection.name());
-        return connection.pin().isEmpty()
-                ? only(named)
-                : connection
-                        .pin()
-                        .map(Fingerprint::hex)
-                        .flatMap(pin ->
-                                withCertificate(pin)
-                                        .or(() ->
-                                                only(
-                                                        named.and(one ->
-                                                                one.certificates()
-                                                                        .contains(pin)))));
-    }
-
-    /// Finds the journal of the one cluster that has presented a certificate.
-    public Optional<BackupJournal> withCertificate(String fingerprint) {
-        return only(one -> one.certificates().contains(fingerprint));
+        return connection
+                .pin()
+                .map(pin -> seenAs(connection.name(), pin.hex()))
+                .orElseGet(() -> only(one -> one.connections().contains(connection.name())));
     }
 
     /// Finds the journal of a cluster that cannot be asked. Requires the connection's name as well
@@ -89,6 +73,14 @@ public record BackupJournals(Path configuration) {
                 .flatMap(file ->
                         file.read()
                                 .map(content -> new BackupJournal(this, file, content.cluster())));
+    }
+
+    /// Fails if a folder is that of a set-up, and its disk is not mounted.
+    void requireMounted(Path backups) {
+        all(_ -> {}).stream()
+                .flatMap(journal -> journal.setup().stream())
+                .filter(setup -> setup.folder().equals(backups.normalize().toString()))
+                .forEach(BackupSetup::requireFolder);
     }
 
     private Optional<BackupJournal> only(Predicate<ClusterTraits> wanted) {

@@ -1,7 +1,8 @@
 package dev.pileus.model.backupjob.internal;
 
-import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backup.internal.OwnerFiles;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.retention.internal.RetentionPolicy;
@@ -17,18 +18,39 @@ import java.util.stream.Stream;
 ///
 /// @param folder an absolute path; a text, since the locale may not allow it as a `Path`
 public record BackupSetup(
-        String folder, BackupScope scope, RetentionPolicy retention, BackupSchedule schedule) {
+        String folder,
+        BackupScope scope,
+        String compression,
+        RetentionPolicy retention,
+        BackupSchedule schedule) {
     /// Tells the folder from the empty mount point that an unmounted disk leaves.
     private static final String MARKER = ".pileus-backups";
 
     public BackupSetup {
-        Stream.of(folder, scope, retention, schedule).forEach(Objects::requireNonNull);
+        Stream.of(folder, scope, compression, retention, schedule).forEach(Objects::requireNonNull);
     }
 
     public static BackupSetup of(
             Path folder, BackupScope scope, RetentionPolicy retention, BackupSchedule schedule) {
+        return of(new BackupSettings(folder, scope, ""), retention, schedule);
+    }
+
+    public static BackupSetup of(
+            BackupSettings settings, RetentionPolicy retention, BackupSchedule schedule) {
         return new BackupSetup(
-                folder.toAbsolutePath().normalize().toString(), scope, retention, schedule);
+                settings.folder().normalize().toString(),
+                settings.scope(),
+                settings.compression(),
+                retention,
+                schedule);
+    }
+
+    public BackupSettings settings() {
+        return new BackupSettings(path(), scope, compression);
+    }
+
+    BackupSetup compressedLike(BackupSetup other) {
+        return new BackupSetup(folder, scope, other.compression, retention, schedule);
     }
 
     public Path path() {
@@ -45,10 +67,7 @@ public record BackupSetup(
             throw new FailedException(Phrase.of("backupjob.folder.missing", folder));
         }
         try {
-            DurableFiles.write(
-                    path().resolve(MARKER),
-                    "Pileus writes scheduled backups here only while this file exists.\n",
-                    "rw-------");
+            OwnerFiles.touch(path().resolve(MARKER));
         } catch (IOException e) {
             throw new FailedException(
                     Phrase.of("backup.folder.unwritable", folder, ArchiveTransfer.reason(e)));

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pileus.api.Certificate;
 import dev.pileus.api.Server;
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.backup.internal.BackupManifest;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
 import java.util.Collections;
 import java.util.List;
@@ -21,16 +23,19 @@ import java.util.stream.Stream;
 /// @param host the name of a standalone server; empty for a cluster
 /// @param certifiedName the name for which an authority vouches; may be empty
 /// @param connections the names under which it was opened, which prove nothing
+/// @param sourceNames the names that its manifests give it
 record ClusterTraits(
         List<String> certificates,
         List<String> members,
         String host,
         String certifiedName,
-        List<String> connections) {
+        List<String> connections,
+        List<String> sourceNames) {
     ClusterTraits {
         certificates = List.copyOf(certificates);
         members = List.copyOf(members);
         connections = List.copyOf(connections);
+        sourceNames = List.copyOf(sourceNames);
         Stream.of(host, certifiedName).forEach(Objects::requireNonNull);
     }
 
@@ -45,7 +50,11 @@ record ClusterTraits(
                         .toList(),
                 environment.serverClustered() ? "" : environment.serverName(),
                 connection.authority().serverName(),
-                List.of(connection.name()));
+                List.of(connection.name()),
+                List.of(
+                        ConnectionNames.isPath(connection.name())
+                                ? environment.serverName()
+                                : connection.name()));
     }
 
     /// Requires a majority of members for another certificate, since a removed member may take its
@@ -63,6 +72,10 @@ record ClusterTraits(
         return sameCertificate ? shared > 0 : 2 * shared > members.size();
     }
 
+    boolean isSourceOf(BackupManifest.Source source) {
+        return certificates.contains(source.certificate()) && sourceNames.contains(source.name());
+    }
+
     boolean sharesConnection(ClusterTraits other) {
         return !Collections.disjoint(connections, other.connections);
     }
@@ -73,7 +86,8 @@ record ClusterTraits(
                 now.members.isEmpty() ? members : now.members,
                 host,
                 now.certifiedName.isEmpty() ? certifiedName : now.certifiedName,
-                union(connections, now.connections));
+                union(connections, now.connections),
+                union(sourceNames, now.sourceNames));
     }
 
     /// Returns the ID for a cluster that has no journal yet.

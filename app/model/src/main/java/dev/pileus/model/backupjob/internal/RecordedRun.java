@@ -66,6 +66,10 @@ public record RecordedRun(
         return own.isEmpty() || (!wanted.isEmpty() && own.containsAll(wanted));
     }
 
+    RecordedRun numbered(long other) {
+        return new RecordedRun(other, startedAt, folder, scope, scheduled, result, backup, problem);
+    }
+
     RecordedRun ended(Result how, String written, Optional<Phrase> why) {
         var texts = new HashMap<String, String>();
         for (var language : Language.values()) {

@@ -9,6 +9,8 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.files.internal.WriterLock;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,47 +32,56 @@ public final class RunRecorder implements AutoCloseable {
     private final BackupJournal journal;
     private Optional<WriterLock> lock = Optional.empty();
     private RecordedRun run;
+    private Optional<Phrase> fault = Optional.empty();
 
     RunRecorder(
             BackupJournal journal, Path folder, BackupScope scope, boolean scheduled, Instant now) {
         this.journal = journal;
+        run =
+                new RecordedRun(
+                        0,
+                        now,
+                        folder.toAbsolutePath().normalize().toString(),
+                        scope,
+                        scheduled,
+                        Result.RUNNING,
+                        "",
+                        Map.of());
+        attempt(() -> journal.change(this::begin));
+    }
+
+    private JournalFile.Content begin(JournalFile.Content content) {
+        run = run.numbered(content.runs().isEmpty() ? 1 : content.runs().getFirst().number() + 1);
+        lock = journal.file().lock(run.number());
+        return content.withRuns(Stream.concat(Stream.of(run), content.runs().stream()).toList());
+    }
+
+    /// Keeps a journal that cannot be written from stopping the backup.
+    private void attempt(Runnable write) {
         try {
-            run =
-                    journal.change(
-                                    content -> {
-                                        long number =
-                                                content.runs().isEmpty()
-                                                        ? 1
-                                                        : content.runs().getFirst().number() + 1;
-                                        lock = journal.file().lock(number);
-                                        var started =
-                                                new RecordedRun(
-                                                        number,
-                                                        now,
-                                                        folder.toAbsolutePath()
-                                                                .normalize()
-                                                                .toString(),
-                                                        scope,
-                                                        scheduled,
-                                                        Result.RUNNING,
-                                                        "",
-                                                        Map.of());
-                                        return content.withRuns(
-                                                Stream.concat(
-                                                                Stream.of(started),
-                                                                content.runs().stream())
-                                                        .toList());
-                                    })
-                            .runs()
-                            .getFirst();
+            if (fault.isEmpty()) {
+                write.run();
+            }
         } catch (FailedException e) {
-            lock.ifPresent(WriterLock::release);
-            throw e;
+            fault = Optional.of(e.words());
         }
+    }
+
+    /// Returns a warning if the run could not be recorded.
+    Optional<Remark> fault() {
+        return fault.map(why -> new Remark(Tone.CAUTION, Phrase.of("backupjob.unrecorded"), why));
+    }
+
+    BackupJournal journal() {
+        return journal;
     }
 
     /// Records the backup that the run has written.
     public void wrote(StoredBackup backup) {
+        attempt(() -> record(backup));
+    }
+
+    private void record(StoredBackup backup) {
         journal.file().writeHoldings(run.number(), holdings(backup));
         var lacking =
                 backup.manifest().stream()
@@ -96,12 +107,13 @@ public final class RunRecorder implements AutoCloseable {
     /// Records a failure, unless one is recorded. A backup that was written still counts.
     public void failed(Phrase reason) {
         if (run.problem().isEmpty()) {
-            end(
-                    run.ended(
-                            run.backup().isEmpty() ? Result.FAILED : run.result(),
-                            run.backup(),
-                            Optional.of(reason)),
-                    Set.of());
+            attempt(() ->
+                    end(
+                            run.ended(
+                                    run.backup().isEmpty() ? Result.FAILED : run.result(),
+                                    run.backup(),
+                                    Optional.of(reason)),
+                            Set.of()));
         }
     }
 

@@ -1,0 +1,70 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.backupjob.internal.BackupJournal;
+import dev.pileus.model.backupjob.internal.RunRecorder;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.retention.internal.RetentionPolicy;
+import dev.pileus.model.text.Tone;
+import java.util.function.ToIntFunction;
+
+/// One backup in a terminal, for `backup run` and `backup job`. Methods return the exit status.
+record BackupExecution(Invocation invocation, BackupSettings settings, RetentionPolicy policy) {
+    /// Does the work as a recorded run, which has failed if the work throws.
+    int recorded(BackupJournal journal, boolean scheduled, ToIntFunction<RunRecorder> work) {
+        try (var recorder =
+                journal.begin(
+                        settings.folder(),
+                        settings.scope(),
+                        scheduled,
+                        invocation.clock().instant())) {
+            try {
+                return work.applyAsInt(recorder);
+            } catch (RuntimeException e) {
+                recorder.failed(
+                        e instanceof CommandFailure failure ? failure.words() : ErrorTexts.of(e));
+                throw e;
+            }
+        }
+    }
+
+    BackupJob job(ConnectedCluster cluster) {
+        return new BackupJob(invocation.directory(), cluster.connection(), invocation.clock());
+    }
+
+    int dryRun(ConnectedCluster cluster) {
+        var prepared = job(cluster).preview(settings, policy);
+        review(prepared.change(), cluster);
+        RetentionOptions.print(prepared.forecast(), invocation);
+        return prepared.incomplete() ? CommandFailure.FAILED : 0;
+    }
+
+    int take(ConnectedCluster cluster, RunRecorder recorder) {
+        var plan = job(cluster).backUp(settings, policy, recorder).change();
+        review(plan, cluster);
+        var outcome =
+                new TerminalRun(invocation, plan)
+                        .transfer(cluster, Consent.to(plan).onProduction());
+        // Repeats the reason of a failure on standard error, which is what cron mails.
+        outcome.remarks().stream()
+                .filter(one -> one.tone() == Tone.DANGER)
+                .findFirst()
+                .ifPresent(reason -> invocation.warn(reason.sentences()));
+        return outcome.isDone() ? 0 : CommandFailure.FAILED;
+    }
+
+    private void review(PlannedChange plan, ConnectedCluster cluster) {
+        var messages = invocation.messages();
+        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+        var refusals =
+                PlanRunner.of(cluster.connection()).refusals(plan, Consent.to(plan).onProduction());
+        if (!refusals.isEmpty()) {
+            throw new CommandFailure(refusals.getFirst().sentences(), ApplyCommand.REFUSED);
+        }
+        invocation.println("");
+    }
+}

@@ -1,0 +1,46 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The options that say what a backup holds, as a picocli mixin.
+final class BackupOptions {
+    @Option(
+            names = "--project",
+            paramLabel = "PROJECT",
+            description = "only this project; may be repeated")
+    List<String> projects = new ArrayList<>();
+
+    @Option(
+            names = "--compression",
+            paramLabel = "gzip|zstd|xz|none",
+            description = "default: gzip")
+    String compression = "";
+
+    @Parameters(
+            paramLabel = "NAME",
+            description = "only these instances, with their volumes, and custom volumes")
+    List<String> names = new ArrayList<>();
+
+    boolean isGiven() {
+        return !projects.isEmpty() || !compression.isEmpty() || !names.isEmpty();
+    }
+
+    BackupSettings settings(Path to) {
+        if (to.toString().isEmpty()) {
+            throw new CommandFailure(Phrase.of("backup.folder.empty"), CommandFailure.USAGE);
+        }
+        try {
+            return new BackupSettings(to, new BackupScope(projects, names), compression);
+        } catch (FailedException wrong) {
+            throw new CommandFailure(wrong.words(), CommandFailure.USAGE);
+        }
+    }
+}

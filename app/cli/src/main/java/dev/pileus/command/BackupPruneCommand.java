@@ -1,0 +1,107 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backupjob.internal.BackupJournals;
+import dev.pileus.model.backupjob.internal.BackupOwners;
+import dev.pileus.model.retention.internal.Retention;
+import dev.pileus.model.retention.internal.RetentionDecision;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `pileus backup prune`: applies a retention policy to a folder.
+@Command(
+        name = "prune",
+        description = {
+            "Deletes the backups that no --keep option keeps, but never the last good copy of an instance or volume. Needs no cluster.",
+            "Exits with 1 if it finds damage, or cannot delete."
+        })
+final class BackupPruneCommand extends ConsoleCommand {
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "DIR",
+            description = "the folder of the backups")
+    Path from = Path.of("");
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "the cluster as backup list names it, if the folder holds several")
+    String cluster = "";
+
+    @Mixin private final RetentionOptions keep = new RetentionOptions();
+
+    @Option(names = "--dry-run", description = "only print what would be kept, and why")
+    boolean dryRun;
+
+    @Override
+    protected int run(Invocation invocation) {
+        if (keep.policy().keepsAll() || from.toString().isEmpty()) {
+            throw new CommandFailure(Phrase.of("retention.cli.noPolicy"), CommandFailure.USAGE);
+        }
+        var folder = new BackupFolder(from);
+        var owners = new BackupOwners(new BackupJournals(invocation.directory()));
+        var chosen = chosen(folder.list(), owners);
+        var retention =
+                new Retention(
+                        folder,
+                        keep.policy(),
+                        invocation.clock(),
+                        backup ->
+                                Optional.of(owners.of(backup))
+                                        .filter(key -> key.isEmpty() || chosen.contains(key)));
+        if (dryRun) {
+            var decisions = decide(retention, invocation);
+            invocation.println(Phrase.of("retention.cli.dryRun"));
+            return decisions.stream().anyMatch(RetentionDecision::damaged)
+                    ? CommandFailure.FAILED
+                    : 0;
+        }
+        try (var _ = folder.lock()) {
+            var remarks = retention.delete(decide(retention, invocation));
+            PlanText.remarks(remarks, invocation.messages()).forEach(invocation::println);
+            return Retention.succeeded(remarks) ? 0 : CommandFailure.FAILED;
+        }
+    }
+
+    /// Returns the keys of the clusters to prune; several if clusters have had the same name.
+    private Set<String> chosen(List<StoredBackup> backups, BackupOwners owners) {
+        var byName = new TreeMap<String, Set<String>>();
+        backups.forEach(backup ->
+                backup.manifest()
+                        .ifPresent(manifest ->
+                                byName.computeIfAbsent(
+                                                manifest.cluster().name(), _ -> new HashSet<>())
+                                        .add(owners.of(backup))));
+        var choices =
+                byName.entrySet().stream()
+                        .filter(one -> cluster.isEmpty() || one.getKey().equals(cluster))
+                        .map(Map.Entry::getValue)
+                        .distinct()
+                        .toList();
+        if (choices.size() != 1 && !byName.isEmpty()) {
+            throw new CommandFailure(
+                    Phrase.of("retention.cli.cluster", String.join(", ", byName.keySet())),
+                    CommandFailure.USAGE);
+        }
+        return choices.stream().findFirst().orElse(Set.of());
+    }
+
+    private static List<RetentionDecision> decide(Retention retention, Invocation invocation) {
+        var line = new ProgressLine(invocation);
+        var decisions = retention.decide(line::show);
+        line.clear();
+        RetentionOptions.print(decisions, invocation);
+        return decisions;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.backupjob.internal.BackupSchedule;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `pileus backup schedule`: saves a cluster's backup set-up, and writes out the system's job.
+@Command(
+        name = "schedule",
+        description = {
+            "Sets up regular backups: writes a systemd timer, launchd job or Windows task, and prints how to enable it.",
+            "With --to, replaces the whole set-up. Without it, writes out the saved one again."
+        })
+final class BackupScheduleCommand extends ConsoleCommand {
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    @Option(
+            names = "--to",
+            paramLabel = "DIR",
+            description = "the folder of the backups, which must exist")
+    @Nullable Path to;
+
+    @Option(names = "--at", paramLabel = "HH:MM", description = "the time on this computer (02:00)")
+    @Nullable String at;
+
+    @Option(
+            names = "--on",
+            paramLabel = "WEEKDAY",
+            description = "only on this day, such as sunday (else: every day)")
+    @Nullable DayOfWeek on;
+
+    @Mixin private final BackupOptions content = new BackupOptions();
+    @Mixin private final RetentionOptions keep = new RetentionOptions();
+
+    @Option(names = "--remove", description = "forget the set-up, and print how to disable the job")
+    boolean remove;
+
+    @Override
+    protected int run(Invocation invocation) {
+        var wanted = wanted();
+        try (var cluster = connect.open(invocation)) {
+            var job =
+                    new BackupJob(invocation.directory(), cluster.connection(), invocation.clock());
+            if (remove) {
+                print("backupjob.cli.removed", job.unschedule(), invocation);
+                return 0;
+            }
+            var setup = wanted.orElseGet(() -> job.journal().mountedSetup());
+            var written = job.schedule(setup, connect.target(), connect.passphraseFile());
+            invocation.println(
+                    Phrase.of(
+                            "backupjob.cli.saved",
+                            cluster.name(),
+                            setup.folder(),
+                            setup.schedule().words(),
+                            setup.retention().words()));
+            print("backupjob.cli.files", written.files(), invocation);
+            print("backupjob.cli.enable", written.enable(), invocation);
+            print("backupjob.cli.trial", List.of(written.trial()), invocation);
+            PlanText.remarks(written.cautions(), invocation.messages())
+                    .forEach(invocation::println);
+            return 0;
+        }
+    }
+
+    private Optional<BackupSetup> wanted() {
+        boolean detailed =
+                at != null || on != null || content.isGiven() || !keep.policy().keepsAll();
+        if (to == null ? detailed : remove) {
+            throw new CommandFailure(Phrase.of("backupjob.cli.options"), CommandFailure.USAGE);
+        }
+        var time =
+                at == null
+                        ? BackupSchedule.NIGHTLY.time()
+                        : BackupSchedule.parseTime(at)
+                                .orElseThrow(() ->
+                                        new CommandFailure(
+                                                Phrase.of("backupjob.cli.time"),
+                                                CommandFailure.USAGE));
+        return Optional.ofNullable(to)
+                .map(content::settings)
+                .map(settings ->
+                        BackupSetup.of(
+                                settings,
+                                keep.policy(),
+                                new BackupSchedule(time, Optional.ofNullable(on))));
+    }
+
+    private static void print(String heading, List<?> lines, Invocation invocation) {
+        invocation.println(Phrase.of(heading));
+        lines.forEach(line -> invocation.println("  " + line));
+    }
+}
