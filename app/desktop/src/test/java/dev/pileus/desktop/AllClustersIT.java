@@ -36,8 +36,7 @@ class AllClustersIT {
     @TempDir private Path settings;
 
     @Test
-    void showsEachClusterWhateverTheOthersDo(@OwnCluster("m1") IncusCluster tokyo)
-            throws Exception {
+    void showsEachClusterWhateverTheOthersDo(IncusCluster tokyo) throws Exception {
         try (var osaka = IncusCluster.start(ClusterOptions.size(1));
                 var silent = listen();
                 var window = open()) {
@@ -46,8 +45,8 @@ class AllClustersIT {
             window.connect(tokyo.issueTrustToken("console"), "tokyo");
             window.connect(osaka.issueTrustToken("console"), "osaka");
             Desktop.act(window.console()::leave);
-            tokyo.client("create", "--empty", "web");
-            osaka.client("config", "set", "core.metrics_authentication=false");
+            tokyo.client("create", "--empty", "web", "-c", "security.privileged=false");
+
             var address = tokyo.member("m1").hostAndPort();
             book.save(at("rebuilt", address).pinned(Fingerprint.of(osaka.clusterCertificate())));
             book.save(
@@ -57,8 +56,8 @@ class AllClustersIT {
                                             LockedKeys.in(Desktop.fresh(settings)))));
 
             window.click("#way-fleet-show");
-            awaitRow(window, "tokyo", "Healthy", "1 of 1", "Incus 7", "directly");
-            awaitRow(window, "osaka", "etrics");
+            awaitRow(window, "tokyo", "Healthy", "3 of 3", "Incus 7", "directly");
+            awaitRow(window, "osaka", "only 1 voter");
             awaitRow(window, "rebuilt", "Unknown since", "certificate has changed");
             awaitRow(window, "locked", "needs a passphrase");
             window.photograph("all-clusters");
