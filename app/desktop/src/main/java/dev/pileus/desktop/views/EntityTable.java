@@ -1,17 +1,14 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.actions.ActionMenu;
-import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.TextRuler;
-import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,37 +17,26 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.SelectionMode;
-import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
-import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
 
 /// The rows of a listing in a [TableView]: sorted, filtered, and kept so that an update moves
 /// neither the selection nor the scroll position.
 final class EntityTable<T> {
-    /// The number of rows whose texts are measured to choose a column's width.
-    private static final int MEASURED = 100;
-
-    /// Extra width in pixels for a cell with a status dot: the dot and the gap after it.
-    private static final double DOT = 20;
-
     private final TableView<EntityRow<T>> view;
     private final Shell shell;
     private final Messages messages;
     private final EntityRows<T> rows;
     private final FieldTexts<T> fields;
-    private final Map<Column<T>, TableColumn<EntityRow<T>, T>> columns = new LinkedHashMap<>();
+    private final Map<Column<T>, ValueColumn<EntityRow<T>, T>> columns = new LinkedHashMap<>();
     private final ColumnFit fit;
     private TableFilter filter = TableFilter.parse("");
     private List<EntityRow<T>> sorted = List.of();
@@ -79,7 +65,9 @@ final class EntityTable<T> {
         for (var column : listing.columns()) {
             var usual = ColumnMemory.State.usual(column);
             var state = columns.getOrDefault(column.id(), usual);
-            var shown = column(column, state.visible());
+            var shown = new ValueColumn<EntityRow<T>, T>(column, messages, fit);
+            shown.setVisible(state.visible());
+            shown.setCellValueFactory(cell -> cell.getValue().value());
             view.getColumns().add(shown);
             this.columns.put(column, shown);
             fit.choose(shown, state.width());
@@ -109,30 +97,14 @@ final class EntityTable<T> {
     void update(List<T> values) {
         var change = rows.update(values);
         if (change != EntityRows.Change.NONE) {
-            columns.forEach(this::makeRoom);
+            for (var column : columns.values()) {
+                column.makeRoom(rows.all().stream().map(row -> row.value().get()));
+            }
             // Starts from the previous order if only values have changed: metrics change every few
             // seconds, and rows that are already in order are sorted in one pass.
             sort(change == EntityRows.Change.VALUES ? sorted : rows.all());
             arrange();
         }
-    }
-
-    private void makeRoom(Column<T> column, TableColumn<EntityRow<T>, T> shown) {
-
-        rows.all().stream()
-                .limit(MEASURED)
-                .map(row -> messages.text(column.text().apply(row.value().get())))
-                .max(Comparator.comparingInt(String::length))
-                .ifPresent(longest -> makeRoom(column, shown, longest));
-    }
-
-    private void makeRoom(Column<T> column, TableColumn<EntityRow<T>, T> shown, String text) {
-        var plain = column.id().equals("name") ? TextRuler.Style.BOLD : TextRuler.Style.PLAIN;
-        fit.makeRoom(
-                shown,
-                text,
-                column.manner().code() ? TextRuler.Style.CODE : plain,
-                column.manner().dot().isPresent() ? DOT : 0);
     }
 
     void narrow(TableFilter wanted) {
@@ -178,20 +150,6 @@ final class EntityTable<T> {
 
     private ColumnMemory.State state(TableColumn<?, ?> column) {
         return new ColumnMemory.State(fit.chosen(column), fit.isWanted(column));
-    }
-
-    private TableColumn<EntityRow<T>, T> column(Column<T> column, boolean visible) {
-        var shown =
-                new TableColumn<EntityRow<T>, T>(
-                        messages.text(column.titleKey()).toUpperCase(messages.language().locale()));
-        shown.setId(column.id());
-        shown.setMinWidth(60);
-        shown.setVisible(visible);
-        shown.setCellValueFactory(cell -> cell.getValue().value());
-        shown.setCellFactory(
-                _ -> new ValueCell<>(column, messages, text -> makeRoom(column, shown, text)));
-        shown.setComparator(column.comparator(messages));
-        return shown;
     }
 
     /// Shows the rows that pass the filter. Replaces the table's items only if they differ.
@@ -304,65 +262,6 @@ final class EntityTable<T> {
                 text.append(column.raw().apply(row)).append('\n');
             }
             return text.toString().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /// Shows a column's text for one row, with a dot if the column has one. A truncated text asks
-    /// for a wider column, and is shown in full in a tooltip.
-    private static final class ValueCell<T> extends TableCell<EntityRow<T>, T> {
-        private final Column<T> column;
-        private final Messages messages;
-        private final Region dot = new Region();
-        private final Consumer<String> widen;
-        private @Nullable Tooltip whole;
-
-        ValueCell(Column<T> column, Messages messages, Consumer<String> widen) {
-            this.widen = widen;
-            this.column = column;
-            this.messages = messages;
-            dot.getStyleClass().add("dot");
-            dot.setVisible(false);
-            column.manner().dot().ifPresent(_ -> setGraphic(dot));
-            textTruncatedProperty().subscribe(cut -> setTooltip(cut ? whole() : null));
-            getStyleClass().add("column-" + column.id());
-            if (column.manner().measured()) {
-                getStyleClass().add("figure");
-            }
-            if (column.manner().code()) {
-                getStyleClass().add("mono");
-            }
-            if (ColumnFit.isFreeText(column.id())) {
-                getStyleClass().add("excerpt");
-            }
-        }
-
-        @Override
-        protected void layoutChildren() {
-            super.layoutChildren();
-            var text = getText();
-            if (text != null && isTextTruncated()) {
-                FxThread.later(() -> widen.accept(text));
-            }
-        }
-
-        /// Returns the tooltip with the cell's full text. It is created lazily, since each tooltip
-        /// is a window with its own scene.
-        private Tooltip whole() {
-            if (whole == null) {
-                whole = new Tooltip();
-                whole.textProperty().bind(textProperty());
-            }
-            return whole;
-        }
-
-        @Override
-        protected void updateItem(@Nullable T value, boolean empty) {
-            super.updateItem(value, empty);
-            dot.setVisible(value != null); // if it were removed, it would have to be styled again
-            setText(value == null ? null : messages.text(column.text().apply(value)));
-            if (value != null) {
-                column.manner().dot().ifPresent(tone -> ToneStyle.paint(dot, tone.apply(value)));
-            }
         }
     }
 }

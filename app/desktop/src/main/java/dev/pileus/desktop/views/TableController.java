@@ -214,7 +214,7 @@ final class TableController<T> {
     }
 
     /// Excludes the header and the scroll bars, where a double click has another meaning.
-    private static boolean isOnRow(MouseEvent click) {
+    static boolean isOnRow(MouseEvent click) {
         return Stream.iterate((Node) click.getTarget(), Objects::nonNull, Node::getParent)
                 .anyMatch(node -> node instanceof TableRow<?> row && !row.isEmpty());
     }
