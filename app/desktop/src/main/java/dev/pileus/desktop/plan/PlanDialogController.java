@@ -210,7 +210,7 @@ final class PlanDialogController {
 
         Widgets.show(modeRow, offers && offered.size() > 1);
         Widgets.show(run, offers);
-        Widgets.show(save, execution.isEmpty());
+        Widgets.show(save, execution.isEmpty() && !offered.getFirst().lacksFileFormat());
         Widgets.show(progressArea, runs);
         cancel.setText(messages.text(cancelTitle()));
         execution.ifPresent(this::showStatus);

@@ -3,11 +3,13 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -65,6 +67,14 @@ record PlanOption(
 
     PlanOption(Phrase title, Supplier<? extends PlannedChange> change) {
         this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
+    }
+
+    /// Returns whether the request is of a kind that no plan file can hold, such as a backup.
+    boolean lacksFileFormat() {
+        return source.map(Source::request)
+                .filter(request ->
+                        !(request instanceof ChangeRequest || request instanceof InternalRequest))
+                .isPresent();
     }
 
     /// Computes this option's plan from the latest cluster state.
