@@ -5,6 +5,7 @@ import dev.pileus.desktop.acl.AclActions;
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.activity.ActivityFeed;
 import dev.pileus.desktop.activity.Cancelling;
+import dev.pileus.desktop.backup.internal.BackupsView;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -194,6 +195,7 @@ final class OpenCluster implements AutoCloseable {
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);
+        new BackupsView(context, services.book().directory(), services.time()).offer();
         rolling =
                 RollingWiring.offer(
                         context, live.observations(), services.book().directory(), services.time());

@@ -179,7 +179,7 @@ final class FindingList {
                         kind.muted() ? MaterialDesignB.BELL_OFF_OUTLINE : icon(kind.severity()),
                         messages.text(kind.severity().title()),
                         lines,
-                        group.isSingle() ? remedyLink(group.first().remedy()) : foldLink(kind),
+                        group.isSingle() ? remedyLink(group.first()) : foldLink(kind),
                         code);
         row.getStyleClass().add("finding-" + kind.code());
         return row;
@@ -193,12 +193,12 @@ final class FindingList {
         };
     }
 
-    private Button remedyLink(Remedy remedy) {
+    private Button remedyLink(CheckFinding finding) {
         var link =
                 HealthRows.link(
-                        messages.text(remedy.label()),
+                        messages.text(finding.remedy().label()),
                         "health-remedy",
-                        () -> view.take(remedy.step()));
+                        () -> view.remedy(finding));
         link.setMaxWidth(LINK_WIDTH);
         link.setAlignment(Pos.CENTER_RIGHT);
         return link;

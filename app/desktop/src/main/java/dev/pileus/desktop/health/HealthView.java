@@ -127,8 +127,11 @@ final class HealthView {
         shell.tell(Tone.OK, Phrase.of("health.copied", command));
     }
 
-    void take(Remedy.Step step) {
-        switch (step) {
+    void remedy(CheckFinding finding) {
+        switch (finding.remedy().step()) {
+            // The released pages of a remedy lack this view.
+            case Remedy.Step.Open _ when finding.code().name().equals("BACKUPS") ->
+                    shell.views().show(View.Place.BACKUPS);
             case Remedy.Step.Propose(var request) -> commands.propose(request);
             case Remedy.Step.Show(var entity) -> EntitySource.show(entity, shell);
             case Remedy.Step.Open(var page) -> shell.views().show(place(page));

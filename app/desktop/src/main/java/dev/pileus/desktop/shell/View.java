@@ -26,6 +26,7 @@ public record View(
         HEALTH,
         HISTORY,
         ROLLING,
+        BACKUPS,
         CERTIFICATES,
         OPERATIONS,
         WARNINGS,

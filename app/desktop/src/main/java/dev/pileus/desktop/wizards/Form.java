@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.Property;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
@@ -171,6 +172,15 @@ public final class Form {
                 FileDialogs.files(messages.text("wizard.choose"))::showOpenDialog);
     }
 
+    /// Adds a field for a local folder, with a button that opens the system's chooser.
+    public Form folder(String id, StringProperty value) {
+        return file(
+                id,
+                value,
+                Phrase.verbatim(""),
+                FileDialogs.folder(messages.text("wizard.choose"))::showDialog);
+    }
+
     /// Adds a field for the path of a file to write, with a button that opens the system's chooser.
     public Form newFile(String id, StringProperty value) {
         return file(
@@ -250,9 +260,16 @@ public final class Form {
 
     /// Adds a drop-down list that shows the empty value as `none`.
     public Form select(String id, StringProperty chosen, List<String> offered, Phrase none) {
-        var box = new ComboBox<String>();
+        return select(
+                id, chosen, offered, value -> value.isEmpty() ? none : Phrase.verbatim(value));
+    }
+
+    /// Adds a drop-down list that shows each value by its title.
+    public <T> Form select(
+            String id, Property<T> chosen, List<T> offered, Function<T, Phrase> title) {
+        var box = new ComboBox<T>();
         box.setId(id);
-        Widgets.setTitles(box, value -> value.isEmpty() ? messages.text(none) : value);
+        Widgets.setTitles(box, value -> messages.text(title.apply(value)));
         box.getItems().setAll(offered);
         lifetime.bind(box.valueProperty(), chosen);
         return labelled(box);

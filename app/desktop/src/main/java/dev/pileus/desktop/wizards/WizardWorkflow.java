@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -340,6 +341,13 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
 
         public WizardError(Phrase headline, String words, Phrase advice) {
             this(headline, Phrase.verbatim(words), advice);
+        }
+
+        /// Returns the error for a refusal that the model has put into words.
+        public static WizardError refused(Throwable failure) {
+            return failure instanceof StepPlan.FailedException known
+                    ? new WizardError(known.words(), "", Phrase.of("wizard.correct"))
+                    : unexpected(failure);
         }
 
         public static WizardError unexpected(Throwable failure) {

@@ -46,7 +46,7 @@ public record BackupFolder(Path path) {
     }
 
     /// Reads the backups one by one, newest first.
-    Stream<StoredBackup> stream() {
+    public Stream<StoredBackup> stream() {
         return named(_ -> true);
     }
 

@@ -1,0 +1,174 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.wizards.WizardDialog;
+import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+
+/// Registers the actions on backups, and opens their forms and plans.
+///
+/// @param configuration the console's configuration directory
+record BackupActions(
+        ClusterContext context, BackupBrowser browser, BackupJob job, Path configuration) {
+
+    void offer() {
+        context.offer(global("backups.do.run", () -> true, this::backUpNow));
+        context.offer(global("backups.do.setup", () -> true, this::setUp));
+        context.offer(global("backups.do.folder", () -> true, this::chooseFolder));
+        context.offer(global("backups.do.restore", () -> true, this::chooseBackup));
+        context.offer(global("backups.do.prune", () -> browser.folder().isPresent(), this::prune));
+        context.offer(
+                global(
+                                "backups.do.guide",
+                                this::isShown,
+                                () -> context.shell().showGuide("backups-window.md"))
+                        .on("F1"));
+        context.offer(
+                Action.of(
+                                "backups.do.selected",
+                                Phrase.of("backups.do.selected"),
+                                MaterialDesignB.BACKUP_RESTORE,
+                                subject ->
+                                        context.image().capabilities().storesBackups()
+                                                && scope(subject).isPresent(),
+                                subject -> scope(subject).ifPresent(this::backUp))
+                        .needs(
+                                Right.BACKUPS,
+                                subject ->
+                                        subject instanceof Entity.Project(var name)
+                                                ? new Entity.Instance(name, "")
+                                                : subject));
+    }
+
+    /// Opens the restore wizard, for one archive if there is an `item`.
+    void restore(StoredBackup backup, Optional<BackupItem> item) {
+        context.<Plannable>ask(
+                done -> new RestoreWorkflow(context, configuration, backup, item, done),
+                this::propose);
+    }
+
+    private Action global(String key, BooleanSupplier applies, Runnable run) {
+        return Action.of(
+                        key,
+                        Phrase.of(key),
+                        MaterialDesignB.BACKUP_RESTORE,
+                        subject -> subject instanceof Entity.Console && applies.getAsBoolean(),
+                        _ -> {
+                            context.shell().views().show(View.Place.BACKUPS);
+                            run.run();
+                        })
+                .in(Action.Section.NONE)
+                .needs(Right.NONE);
+    }
+
+    private boolean isShown() {
+        return context.shell()
+                .views()
+                .shown()
+                .get()
+                .filter(view -> view.place() == View.Place.BACKUPS)
+                .isPresent();
+    }
+
+    private static Optional<BackupScope> scope(Subject subject) {
+        return switch (subject) {
+            case Entity.Project(var name) -> Optional.of(new BackupScope(List.of(name), List.of()));
+            case Entity.Instance _, Entity.Volume _ ->
+                    Optional.of(
+                            new BackupScope(List.of(subject.project()), List.of(subject.name())));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<BackupSetup> setup() {
+        return BackupStatus.of(context.image()).flatMap(BackupStatus::setup);
+    }
+
+    private String suggestedFolder() {
+        return setup().map(BackupSetup::folder)
+                .or(() -> browser.folder().map(Path::toString))
+                .orElse("");
+    }
+
+    private void backUpNow() {
+        if (setup().isEmpty()) {
+            backUp(BackupScope.EVERYTHING);
+        } else if (!context.plans().refuseIfReadOnly()) {
+            var waiting = context.lifetime().child();
+            waiting.atEnd(context.shell().await(Phrase.of("backups.planning"))::close);
+            context.<Plannable>start(
+                    "plan a backup",
+                    job::backUpAsSetUp,
+                    request -> {
+                        waiting.close();
+                        propose(request, this::backUpNow);
+                    },
+                    failure -> {
+                        waiting.close();
+                        context.report(failure);
+                    });
+        }
+    }
+
+    private void backUp(BackupScope scope) {
+        context.<Plannable>ask(
+                done -> new BackupWorkflow(context, job, suggestedFolder(), scope, done),
+                this::propose);
+    }
+
+    private void setUp() {
+        context.open(_ ->
+                new BackupSetupWorkflow(context, job, setup(), suggestedFolder(), browser::list));
+    }
+
+    private void prune() {
+        context.<Plannable>ask(
+                done ->
+                        new PruneWorkflow(
+                                context.tasks(),
+                                job,
+                                browser.folder().orElseThrow(),
+                                new RetentionInputs(setup()),
+                                done),
+                this::propose);
+    }
+
+    private void chooseBackup() {
+        browser.folder().ifPresentOrElse(browser::list, this::chooseFolder);
+    }
+
+    private void chooseFolder() {
+        WizardDialog.open(
+                context.shell(),
+                context.lifetime(),
+                close ->
+                        new BackupFolderWorkflow(
+                                context.tasks(),
+                                folder -> {
+                                    close.run();
+                                    browser.list(folder);
+                                }));
+    }
+
+    /// Shows a plan. It rests on files and lists that were read once, so a retry starts afresh.
+    private void propose(Plannable request, Runnable again) {
+        context.plans().propose(Proposal.of(request).retriedBy(again));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.model.backup.internal.BackupDefinitions;
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.BackupSummary;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/// The folder and the backup that the view shows. Reads them in the background. FX thread only.
+final class BackupBrowser {
+    private final ClusterContext context;
+    private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
+    private final Map<Path, List<Phrase>> damage = new ConcurrentHashMap<>();
+    private Optional<Path> folder = Optional.empty();
+    private Optional<Path> opened = Optional.empty();
+    private Lifetime reading = new Lifetime();
+    private boolean visible;
+
+    /// What the view shows.
+    sealed interface Shown {
+        record NoFolder() implements Shown {}
+
+        /// Names the folder, so that turning to another one is a change.
+        record Reading(Path folder) implements Shown {}
+
+        record Unreadable(Phrase reason) implements Shown {}
+
+        record Listed(List<BackupSummary> backups) implements Shown {}
+
+        record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
+    }
+
+    BackupBrowser(ClusterContext context) {
+        this.context = context;
+    }
+
+    ObservableValue<Shown> shown() {
+        return shown;
+    }
+
+    Optional<Path> folder() {
+        return folder;
+    }
+
+    /// Shows the backups in a folder.
+    void list(Path other) {
+        folder = Optional.of(other);
+        turnTo(Optional.empty());
+    }
+
+    void open(BackupSummary backup) {
+        turnTo(Optional.of(backup.directory()));
+    }
+
+    void backToList() {
+        turnTo(Optional.empty());
+    }
+
+    /// Remembers the result of a verification; no problems clear an earlier one.
+    void verified(StoredBackup backup, List<Phrase> problems) {
+        damage.put(backup.directory(), problems);
+        read();
+    }
+
+    /// Sets whether the view is on the screen. A hidden view reads nothing.
+    void setVisible(boolean now) {
+        visible = now;
+        read();
+    }
+
+    /// Reads the folder again. Abandons an earlier reading, which a dead mount may block.
+    void read() {
+        reading.close();
+        if (visible && folder.isPresent()) {
+            var source = new BackupFolder(folder.get());
+            var wanted = opened;
+            reading = context.lifetime().child();
+            context.tasks()
+                    .<Shown>start(
+                            "read backups",
+                            reading,
+                            () -> load(source, wanted),
+                            shown::set,
+                            failure -> shown.set(new Shown.Unreadable(ErrorTexts.of(failure))));
+        }
+    }
+
+    private void turnTo(Optional<Path> backup) {
+        opened = backup;
+        shown.set(new Shown.Reading(folder.orElseThrow()));
+        read();
+    }
+
+    private Shown load(BackupFolder source, Optional<Path> wanted) {
+        return wanted.filter(Files::exists)
+                .map(BackupFolder::readOne)
+                .<Shown>map(backup -> new Shown.Opened(backup, summary(backup)))
+                .orElseGet(() -> new Shown.Listed(backups(source).map(this::summary).toList()));
+    }
+
+    /// Also accepts the folder of a single backup, which may be all that was carried off site.
+    private static Stream<StoredBackup> backups(BackupFolder source) {
+        return Files.exists(source.path().resolve(BackupDefinitions.FILE))
+                ? Stream.concat(Stream.of(BackupFolder.readOne(source.path())), source.stream())
+                : source.stream();
+    }
+
+    private BackupSummary summary(StoredBackup backup) {
+        return BackupSummary.of(backup, damage.getOrDefault(backup.directory(), List.of()));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.backupjob.internal.RecordedRun;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// The cards and warnings above the list of backups. It is drawn again only if it differs.
+record BackupOverview(List<Card> cards, List<Remark> warnings) {
+
+    /// A fact under a small heading.
+    record Card(String titleKey, Tone tone, Phrase fact, Phrase detail) {}
+
+    static BackupOverview of(BackupStatus status, Instant now) {
+        var failure =
+                status.failure()
+                        .map(run ->
+                                new Remark(
+                                        Tone.CAUTION,
+                                        Phrase.of(
+                                                "backups.failure",
+                                                new Phrase.FullMoment(run.startedAt()),
+                                                run.reason())));
+        var fault = status.fault().map(reason -> new Remark(Tone.DANGER, reason));
+        return new BackupOverview(
+                status.setup()
+                        .map(setup ->
+                                List.of(
+                                        last(status, now),
+                                        schedule(status, setup),
+                                        retention(setup)))
+                        .orElse(List.of()),
+                Stream.concat(fault.stream(), failure.stream()).toList());
+    }
+
+    private static Card last(BackupStatus status, Instant now) {
+        return status.lastBackup()
+                .map(RecordedRun::startedAt)
+                .map(time ->
+                        new Card(
+                                "backups.last",
+                                status.isOld(time, now) ? Tone.CAUTION : Tone.OK,
+                                new Phrase.FullMoment(time),
+                                BackupStatus.age(time, now)))
+                .orElseGet(() ->
+                        new Card(
+                                "backups.last",
+                                Tone.CAUTION,
+                                Phrase.of("backups.last.none"),
+                                Phrase.verbatim("")));
+    }
+
+    private static Card schedule(BackupStatus status, BackupSetup setup) {
+        return new Card(
+                "backups.schedule",
+                Tone.NEUTRAL,
+                Phrase.of("backups.schedule.due", setup.schedule().words()),
+                status.lastScheduled()
+                        .map(run ->
+                                Phrase.of(
+                                        "backups.schedule.ran",
+                                        new Phrase.FullMoment(run.startedAt()),
+                                        run.result().words()))
+                        .orElseGet(() -> Phrase.of("backups.schedule.never")));
+    }
+
+    private static Card retention(BackupSetup setup) {
+        return new Card(
+                "backup.list.scope",
+                Tone.NEUTRAL,
+                Phrase.of("backups.takes", setup.scope().words()),
+                Phrase.of("backups.keeps", setup.retention().words()));
+    }
+
+    List<Node> nodes(Messages messages) {
+        var nodes = new ArrayList<Node>();
+        if (!cards.isEmpty()) {
+            nodes.add(
+                    new HBox(
+                            12,
+                            cards.stream().map(card -> draw(card, messages)).toArray(Node[]::new)));
+        }
+        if (!warnings.isEmpty()) {
+            nodes.add(BackupPage.remarks(warnings, messages));
+        }
+        return nodes;
+    }
+
+    private static Node draw(Card card, Messages messages) {
+        var fact = Widgets.uncut(messages.text(card.fact()), "backup-fact");
+        if (card.tone() != Tone.NEUTRAL) {
+            fact.setGraphic(Widgets.dot(card.tone()));
+        }
+        var title = messages.text(card.titleKey()).toUpperCase(messages.language().locale());
+        var box =
+                new VBox(
+                        3,
+                        Widgets.label(title, "backup-caption"),
+                        fact,
+                        Widgets.uncut(messages.text(card.detail()), "quiet-text"));
+        Widgets.stretch(box);
+        return Widgets.styled(box, "backup-card");
+    }
+}

@@ -1,0 +1,249 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.CopyBox;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Note;
+import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.backupjob.internal.BackupSchedule;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.ScheduleInstructions;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+
+/// Sets up scheduled backups, or ends them, and shows the commands for the system's scheduler.
+final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page> {
+    private static final Phrase TARGET = Phrase.of("backups.setup.target");
+    private static final Phrase TIMES = Phrase.of("backups.setup.times");
+    private static final Phrase SCHEDULER = Phrase.of("backups.setup.scheduler");
+
+    private final BackupJob job;
+    private final boolean exists;
+    private final Consumer<Path> saved;
+    private final FolderInput folder;
+    private final ScopeInputs scope;
+    private final RetentionInputs retention;
+    private final StringProperty compression = new SimpleStringProperty();
+    private final StringProperty time = new SimpleStringProperty();
+
+    /// The number of the weekday, from 1 for Monday; 0 for every day.
+    private final ObjectProperty<Integer> day = new SimpleObjectProperty<>();
+
+    /// A page of the wizard.
+    sealed interface Page {
+        record Target() implements Page {}
+
+        record Times() implements Page {}
+
+        record Written(ScheduleInstructions instructions) implements Page {}
+
+        record Removed(List<String> commands) implements Page {}
+    }
+
+    /// Creates the wizard with the values of the current set-up, if there is one.
+    ///
+    /// @param saved receives the folder of the new set-up
+    BackupSetupWorkflow(
+            ClusterContext context,
+            BackupJob job,
+            Optional<BackupSetup> current,
+            String suggestedFolder,
+            Consumer<Path> saved) {
+        super(context.tasks(), new Page.Target());
+        this.job = job;
+        this.saved = saved;
+        exists = current.isPresent();
+        folder = new FolderInput(suggestedFolder);
+        scope =
+                new ScopeInputs(
+                        current.map(BackupSetup::scope).orElse(BackupScope.EVERYTHING),
+                        context.image());
+        retention = new RetentionInputs(current);
+        compression.set(
+                current.map(BackupSetup::compression)
+                        .orElse(BackupSettings.COMPRESSIONS.getFirst()));
+        var schedule = current.map(BackupSetup::schedule).orElse(BackupSchedule.NIGHTLY);
+        time.set(schedule.time().toString());
+        day.set(schedule.day().map(DayOfWeek::getValue).orElse(0));
+        watch(List.of(folder.text(), compression, time, day));
+        watch(scope.inputs());
+        watch(retention.inputs());
+    }
+
+    @Override
+    public Phrase title() {
+        return Phrase.of("backups.setup.title");
+    }
+
+    @Override
+    protected List<Phrase> steps() {
+        return List.of(TARGET, TIMES, SCHEDULER);
+    }
+
+    @Override
+    protected Phrase step(Page page) {
+        return switch (page) {
+            case Page.Target _ -> TARGET;
+            case Page.Times _ -> TIMES;
+            case Page.Written _, Page.Removed _ -> SCHEDULER;
+        };
+    }
+
+    @Override
+    protected Node open(Page page, Messages messages, Lifetime shown) {
+        var form = new Form(messages, shown);
+        switch (page) {
+            case Page.Target _ -> {
+                folder.addTo(form, "backups.folder.target");
+                scope.addTo(form);
+                form.section(Phrase.of("backups.compression"))
+                        .select("backup-compression", compression, BackupSettings.COMPRESSIONS);
+            }
+            case Page.Times _ -> fillTimes(form);
+            case Page.Written(var instructions) -> fillInstructions(form, instructions);
+            case Page.Removed(var commands) ->
+                    form.heading(
+                                    Phrase.of("backups.setup.removed"),
+                                    Phrase.of("backups.setup.removed.detail"))
+                            .add(CopyBox.of(messages, String.join("\n", commands)));
+        }
+        return form.node();
+    }
+
+    private void fillTimes(Form form) {
+        var days =
+                form.part()
+                        .section(Phrase.of("backups.schedule"))
+                        .select(
+                                "backup-day",
+                                day,
+                                IntStream.rangeClosed(0, 7).boxed().toList(),
+                                number -> Phrase.of("backups.day", number));
+        var clock =
+                form.part()
+                        .section(Phrase.of("backups.time"))
+                        .text("backup-time", time, Phrase.verbatim("02:00"));
+        form.add(new HBox(12, days.node(), clock.node()))
+                .note(
+                        () ->
+                                schedule().isPresent()
+                                        ? Note.neutral("backups.time.note")
+                                        : Note.danger("backups.time.invalid"),
+                        time);
+        retention.addTo(form);
+    }
+
+    private static void fillInstructions(Form form, ScheduleInstructions instructions) {
+        var messages = form.messages();
+        form.heading(Phrase.of("backups.setup.written"), Phrase.of("backups.setup.written.detail"))
+                .add(CopyBox.of(messages, String.join("\n", instructions.enable())));
+        instructions
+                .cautions()
+                .forEach(one -> form.note(() -> new Note(one.tone(), one.sentences())));
+        form.section(Phrase.of("backups.setup.trial"))
+                .command(instructions.trial())
+                .section(Phrase.of("backups.setup.files"));
+        instructions.files().forEach(file -> form.note(Phrase.verbatim(file.toString())));
+    }
+
+    private Optional<BackupSchedule> schedule() {
+        var weekday = Optional.of(day.get()).filter(number -> number > 0).map(DayOfWeek::of);
+        return BackupSchedule.parseTime(time.get()).map(at -> new BackupSchedule(at, weekday));
+    }
+
+    @Override
+    protected Optional<Phrase> nextTitle(Page page) {
+        return Optional.of(
+                        Phrase.of(
+                                page instanceof Page.Times ? "backups.setup.save" : "backups.next"))
+                .filter(_ -> !isEnd(page));
+    }
+
+    @Override
+    protected boolean isComplete(Page page) {
+        return switch (page) {
+            case Page.Target _ -> folder.path().isPresent() && scope.scope().isPresent();
+            case Page.Times _ -> schedule().isPresent() && retention.policy().isPresent();
+            case Page.Written _, Page.Removed _ -> false;
+        };
+    }
+
+    @Override
+    protected void advance(Page page) {
+        if (page instanceof Page.Target) {
+            show(new Page.Times());
+            return;
+        }
+        var setup =
+                BackupSetup.of(
+                        new BackupSettings(
+                                folder.path().orElseThrow(),
+                                scope.scope().orElseThrow(),
+                                compression.get()),
+                        retention.policy().orElseThrow(),
+                        schedule().orElseThrow());
+        await(
+                Phrase.of("backups.setup.saving"),
+                () -> job.schedule(setup),
+                instructions -> {
+                    saved.accept(setup.path());
+                    show(new Page.Written(instructions));
+                });
+    }
+
+    @Override
+    protected Optional<WizardError.Remedy> extra(Page page) {
+        return Optional.of(
+                        new WizardError.Remedy(
+                                Phrase.of("backups.setup.remove"), this::askToRemove))
+                .filter(_ -> exists && page instanceof Page.Target);
+    }
+
+    private void askToRemove() {
+        Runnable remove =
+                () ->
+                        await(
+                                Phrase.of("backups.setup.saving"),
+                                job::unschedule,
+                                commands -> show(new Page.Removed(commands)));
+        fail(
+                new WizardError(
+                        Phrase.of("backups.setup.remove.question"),
+                        Phrase.verbatim(""),
+                        Phrase.of("backups.setup.remove.detail"),
+                        Optional.of(
+                                new WizardError.Remedy(
+                                        Phrase.of("backups.setup.remove.confirm"), remove, true))));
+    }
+
+    @Override
+    protected boolean isEnd(Page page) {
+        return step(page).equals(SCHEDULER);
+    }
+
+    @Override
+    protected boolean isWide(Page page) {
+        return isEnd(page);
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return WizardError.refused(failure);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.retention.internal.RetentionPolicy;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Asks for the folder and scope of a single backup, which deletes no older one.
+final class BackupWorkflow extends FormWorkflow {
+    private final BackupJob job;
+    private final FolderInput folder;
+    private final ScopeInputs scope;
+    private final Consumer<Plannable> finished;
+
+    BackupWorkflow(
+            ClusterContext context,
+            BackupJob job,
+            String folder,
+            BackupScope scope,
+            Consumer<Plannable> finished) {
+        super(context.tasks(), Phrase.of("backups.run.title"), Phrase.of("wizard.plan"));
+        this.job = job;
+        this.folder = new FolderInput(folder);
+        this.scope = new ScopeInputs(scope, context.image());
+        this.finished = finished;
+        watch(List.of(this.folder.text()));
+        watch(this.scope.inputs());
+    }
+
+    @Override
+    protected void fill(Form form) {
+        folder.addTo(form, "backups.folder.target");
+        scope.addTo(form);
+    }
+
+    @Override
+    protected boolean isComplete() {
+        return folder.path().isPresent() && scope.scope().isPresent();
+    }
+
+    @Override
+    protected void finish() {
+        var settings =
+                new BackupSettings(folder.path().orElseThrow(), scope.scope().orElseThrow(), "");
+        await(
+                Phrase.of("backups.planning"),
+                () -> job.backUp(settings, RetentionPolicy.KEEP_ALL),
+                finished);
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return WizardError.refused(failure);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.backupjob.internal.RecordedRun;
+import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+
+/// Registers the Backups view and its actions. The view shows the list of a folder, or one backup.
+public final class BackupsView {
+    private final ClusterContext context;
+    private final BackupBrowser browser;
+    private final BackupVerification verification;
+    private final BackupActions actions;
+
+    /// Creates the view without reading anything.
+    ///
+    /// @param configuration the console's configuration directory
+    public BackupsView(ClusterContext context, Path configuration, InstantSource time) {
+        this.context = context;
+        browser = new BackupBrowser(context);
+        verification = new BackupVerification(context, browser);
+        var clock = time.withZone(context.shell().messages().get().moments().zone());
+        actions =
+                new BackupActions(
+                        context,
+                        browser,
+                        new BackupJob(configuration, context.connection(), clock),
+                        configuration);
+    }
+
+    /// Registers the view and its actions until the connection ends.
+    public void offer() {
+        var views = context.shell().views();
+        var view =
+                new View(
+                        View.Place.BACKUPS,
+                        MaterialDesignB.BACKUP_RESTORE,
+                        Phrase.of("backups.title"),
+                        new SimpleObjectProperty<>(CountBadge.NONE),
+                        this::open);
+        views.add(view, context.lifetime());
+        actions.offer();
+        context.lifetime()
+                .follow(
+                        views.shown(),
+                        shown -> browser.setVisible(shown.equals(Optional.of(view))));
+        context.lifetime()
+                .follow(
+                        context.cluster().image().map(BackupStatus::of),
+                        status -> status.ifPresent(this::update));
+        context.plans().onSuccess(_ -> browser.read());
+    }
+
+    /// Reads the shown folder again. Without one, shows that of the set-up or of the last run.
+    private void update(BackupStatus status) {
+        status.setup()
+                .map(BackupSetup::folder)
+                .or(() -> status.runs().stream().map(RecordedRun::folder).findFirst())
+                .filter(_ -> browser.folder().isEmpty())
+                .flatMap(TypedPath::parse)
+                .ifPresentOrElse(browser::list, browser::read);
+    }
+
+    private Node open(Messages messages, Lifetime shown) {
+        var list = new BackupListPage(context, browser, messages, shown);
+        var page = new StackPane();
+        VBox.setVgrow(page, Priority.ALWAYS);
+        var root =
+                Widgets.styled(
+                        new VBox(page, verification.bar(messages, shown)), "table-view-page");
+        root.setId("backups");
+        root.setMinSize(0, 0);
+        root.getStylesheets()
+                .addAll(
+                        Widgets.styleSheet("/css/plan.css"),
+                        Widgets.styleSheet("/css/backups.css"));
+        shown.follow(
+                browser.shown(),
+                now -> {
+                    var node =
+                            now instanceof BackupBrowser.Shown.Opened(var backup, var summary)
+                                    ? new BackupPage(backup, summary, messages)
+                                            .open(browser, verification, actions)
+                                    : list.show(now);
+                    if (!page.getChildren().contains(node)) {
+                        boolean focused = page.isFocusWithin();
+                        page.getChildren().setAll(node);
+                        Optional.ofNullable(node.lookup(".keyboard-home"))
+                                .filter(_ -> focused)
+                                .ifPresent(Node::requestFocus);
+                    }
+                });
+        return root;
+    }
+}

@@ -1,0 +1,209 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.restore.internal.MappingChoice;
+import dev.pileus.model.restore.internal.RestorePlanner;
+import dev.pileus.model.restore.internal.RestoreRequest;
+import dev.pileus.model.restore.internal.RestoreSelection;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+
+/// Asks what to restore from a backup and where to put it, then hands over to the plan.
+final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
+    private static final Phrase WHAT = Phrase.of("backups.restore.what");
+    private static final Phrase WHERE = Phrase.of("backups.restore.where");
+
+    private final ClusterContext context;
+    private final Path configuration;
+    private final StoredBackup backup;
+    private final Optional<BackupItem> item;
+    private final Consumer<Plannable> finished;
+    private final List<String> projects;
+    private final ObjectProperty<Extent> extent = new SimpleObjectProperty<>();
+    private final StringProperty project = new SimpleStringProperty();
+    private final StringProperty name = new SimpleStringProperty("");
+    private final BooleanProperty starts = new SimpleBooleanProperty();
+    private final MappingInputs mapping = new MappingInputs();
+
+    private enum Extent {
+        ITEM,
+        PROJECT,
+        EVERYTHING
+    }
+
+    /// A page of the wizard.
+    sealed interface Page {
+        record What() implements Page {}
+
+        record Where(List<MappingChoice> choices) implements Page {}
+    }
+
+    /// Creates the wizard.
+    ///
+    /// @param item the archive in whose row the wizard was opened
+    RestoreWorkflow(
+            ClusterContext context,
+            Path configuration,
+            StoredBackup backup,
+            Optional<BackupItem> item,
+            Consumer<Plannable> finished) {
+        super(context.tasks(), new Page.What());
+        this.context = context;
+        this.configuration = configuration;
+        this.backup = backup;
+        this.item = item;
+        this.finished = finished;
+        projects = backup.items().stream().map(BackupItem::project).distinct().sorted().toList();
+        project.set(
+                item.map(BackupItem::project).or(() -> projects.stream().findFirst()).orElse(""));
+        extent.set(item.isPresent() ? Extent.ITEM : Extent.EVERYTHING);
+        watch(List.of(extent, project, name, starts));
+    }
+
+    @Override
+    public Phrase title() {
+        return Phrase.of("backups.restore.title", context.clusterName());
+    }
+
+    @Override
+    protected List<Phrase> steps() {
+        return List.of(WHAT, WHERE, Phrase.of("definitions.review"));
+    }
+
+    @Override
+    protected Phrase step(Page page) {
+        return page instanceof Page.What ? WHAT : WHERE;
+    }
+
+    @Override
+    protected Node open(Page page, Messages messages, Lifetime shown) {
+        var form = new Form(messages, shown);
+        switch (page) {
+            case Page.What _ -> fillSelection(form);
+            case Page.Where(var choices) -> mapping.addTo(form, choices);
+        }
+        return form.node();
+    }
+
+    private void fillSelection(Form form) {
+        var one = form.part();
+        item.ifPresentOrElse(
+                chosen ->
+                        one.section(Phrase.of("backups.restore.name", chosen.label()))
+                                .text("restore-name", name, Phrase.verbatim(chosen.name()))
+                                .note(Phrase.of("backups.restore.name.note")),
+                () -> one.note(Phrase.of("backups.restore.item.note")));
+        form.explanation(
+                        Phrase.of(
+                                "backups.restore.detail",
+                                new Phrase.FullMoment(backup.startedAt())))
+                .choice(
+                        extent,
+                        List.of(
+                                new Form.Choice<>(
+                                        Extent.EVERYTHING,
+                                        "restore-all",
+                                        Phrase.of("backups.scope.all"),
+                                        form.part().note(Phrase.of("backups.restore.all.note"))),
+                                new Form.Choice<>(
+                                        Extent.PROJECT,
+                                        "restore-of-project",
+                                        Phrase.of("backups.restore.project"),
+                                        form.part()
+                                                .section(Phrase.of("definitions.project"))
+                                                .select("restore-project", project, projects)),
+                                new Form.Choice<>(
+                                        Extent.ITEM,
+                                        "restore-item",
+                                        Phrase.of("backups.restore.item"),
+                                        one)))
+                .tick("restore-start", Phrase.of("backups.restore.start"), starts);
+    }
+
+    private Optional<RestoreSelection> selection() {
+        return switch (extent.get()) {
+            case EVERYTHING -> Optional.of(RestoreSelection.EVERYTHING);
+            case PROJECT ->
+                    Optional.of(project.get())
+                            .filter(projects::contains)
+                            .map(RestoreSelection::project);
+            case ITEM ->
+                    item.map(one ->
+                            switch (one.kind()) {
+                                case INSTANCE ->
+                                        RestoreSelection.instance(one.project(), one.name());
+                                case VOLUME ->
+                                        RestoreSelection.volume(
+                                                one.project(),
+                                                one.pool(),
+                                                one.name(),
+                                                one.member());
+                            });
+        };
+    }
+
+    @Override
+    protected Optional<Phrase> nextTitle(Page page) {
+        return Optional.of(Phrase.of(page instanceof Page.What ? "backups.next" : "wizard.plan"));
+    }
+
+    @Override
+    protected boolean isComplete(Page page) {
+        return selection().isPresent();
+    }
+
+    @Override
+    protected void advance(Page page) {
+        var selection = selection().orElseThrow();
+        switch (page) {
+            case Page.What _ ->
+                    plan(planner -> new Page.Where(planner.choices(selection)), this::show);
+            case Page.Where(var choices) -> {
+                var newName = extent.get() == Extent.ITEM ? name.get().strip() : "";
+                var request =
+                        new RestoreRequest(
+                                selection, mapping.changes(choices), newName, starts.get());
+                plan(planner -> planner.request(request), finished);
+            }
+        }
+    }
+
+    /// Reads the cluster anew for each step, since a failed restore returns to the last page.
+    private <T> void plan(Function<RestorePlanner, T> question, Consumer<T> answered) {
+        var image = context.image();
+        await(
+                Phrase.of("backups.planning"),
+                () ->
+                        question.apply(
+                                RestorePlanner.read(
+                                        backup,
+                                        context.server(),
+                                        image,
+                                        configuration,
+                                        context.remote())),
+                answered);
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return WizardError.refused(failure);
+    }
+}

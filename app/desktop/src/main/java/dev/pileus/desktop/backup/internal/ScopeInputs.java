@@ -1,0 +1,76 @@
+package dev.pileus.desktop.backup.internal;
+
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// The fields that narrow a backup to projects and names.
+final class ScopeInputs {
+    private final ObjectProperty<Boolean> narrowed = new SimpleObjectProperty<>();
+    private final Map<String, BooleanProperty> projects = new TreeMap<>();
+    private final StringProperty names = new SimpleStringProperty();
+
+    ScopeInputs(BackupScope initial, ClusterImage image) {
+        narrowed.set(!initial.isEverything());
+        names.set(String.join(" ", initial.names()));
+        image.definitions()
+                .projects()
+                .forEach(one -> projects.put(one.name(), new SimpleBooleanProperty()));
+        initial.projects().forEach(name -> projects.put(name, new SimpleBooleanProperty(true)));
+    }
+
+    List<Observable> inputs() {
+        return Stream.<Observable>concat(Stream.of(narrowed, names), projects.values().stream())
+                .toList();
+    }
+
+    /// Returns the scope; empty while a selection is chosen and nothing is selected.
+    Optional<BackupScope> scope() {
+        var typed =
+                Pattern.compile("(?U)\\s+")
+                        .splitAsStream(names.get())
+                        .filter(name -> !name.isEmpty())
+                        .toList();
+        return narrowed.get()
+                ? Optional.of(new BackupScope(Form.ticked(projects), typed))
+                        .filter(scope -> !scope.isEverything())
+                : Optional.of(BackupScope.EVERYTHING);
+    }
+
+    void addTo(Form form) {
+        var some =
+                form.part()
+                        .section(Phrase.of("views.column.projects"))
+                        .ticks("backup-project", projects)
+                        .section(Phrase.of("backups.scope.names"))
+                        .text("backup-names", names, Phrase.of("backups.scope.names.prompt"));
+        form.section(Phrase.of("backups.scope"))
+                .choice(
+                        narrowed,
+                        List.of(
+                                new Form.Choice<>(
+                                        false,
+                                        "backup-all",
+                                        Phrase.of("backups.scope.all"),
+                                        form.part().note(Phrase.of("backups.scope.all.note"))),
+                                new Form.Choice<>(
+                                        true,
+                                        "backup-some",
+                                        Phrase.of("backups.scope.some"),
+                                        some)));
+    }
+}
