@@ -7,6 +7,7 @@ import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,7 @@ class CutTextsIT {
             }
             Desktop.act(() -> shell.views().show(View.Place.SETTINGS));
             checkTabs(window, "settings", "#view");
+            checkBackups(window);
             window.act("member.evacuate", new Entity.Member("node3"));
             check(window, "evacuation", ".dialog-card");
             Desktop.act(shell::closeDialog);
@@ -84,6 +86,24 @@ class CutTextsIT {
             window.showColumns("#table-members", "roles", "domain", "groups", "url", "message");
             assertThat(window.cutTexts("#view")).anyMatch(text -> text.contains("beyond the edge"));
         }
+    }
+
+    private void checkBackups(LiveConsole window) throws IOException {
+        var backups = new SampleBackups(settings.resolve("sample"));
+        backups.writeEachState();
+        backups.openIn(window);
+        window.awaitClickable("#backup-list-link");
+        check(window, "backups", "#view");
+        SampleBackups.openRow(window, 1);
+        check(window, "backup", "#view");
+        window.click("#backup-items-link");
+        check(window, "restore", ".dialog-card");
+        window.click("#wizard-cancel");
+        window.run("backups.do.setup");
+        check(window, "backup-target", ".dialog-card");
+        window.click("#wizard-next");
+        check(window, "backup-times", ".dialog-card");
+        window.click("#wizard-cancel");
     }
 
     private void checkTabs(LiveConsole window, String name, String selector) {
