@@ -60,6 +60,29 @@ public final class BenchMain implements Runnable {
     @Option(names = "--evacuations", description = "only evacuating and restoring a member")
     private boolean evacuations;
 
+    @Option(names = "--backups", description = "only pileus backup run beside incus export")
+    private boolean backups;
+
+    @Option(
+            names = "--megabytes",
+            paramLabel = "N",
+            split = ",",
+            description = "sizes to back up (default: 200,2000)")
+    private List<Integer> megabytes = List.of(200, 2000);
+
+    @Option(
+            names = "--archives",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "instances that share that size (default: ${DEFAULT-VALUE})")
+    private int archives;
+
+    @Option(
+            names = "--compression",
+            paramLabel = "NAME",
+            description = "of backups (default: gzip)")
+    private String compression = "gzip";
+
     @Option(
             names = "--seconds",
             paramLabel = "N",
@@ -87,6 +110,10 @@ public final class BenchMain implements Runnable {
 
     @Override
     public void run() {
+        if (backups) {
+            new BackupTimes(archives, compression, out).run(megabytes);
+            return;
+        }
         var results = new Results();
         var everything = !starts && !rates && !btrfs && !moves && !restarts && !evacuations;
         if (everything || starts) {

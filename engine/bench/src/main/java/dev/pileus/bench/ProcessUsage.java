@@ -19,9 +19,22 @@ final class ProcessUsage {
     }
 
     static double megabytes(PeerMember member) {
-        return read(member, "status")
-                .lines()
-                .filter(line -> line.startsWith("VmRSS:"))
+        return megabytes(read(member, "status"), "VmRSS:");
+    }
+
+    /// Returns the highest resident memory of any process so far; 0 once it has ended.
+    static double peakMegabytes(long pid) {
+        try {
+            return megabytes(
+                    Files.readString(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:");
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private static double megabytes(String status, String field) {
+        return status.lines()
+                .filter(line -> line.startsWith(field))
                 .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
                 .sum();
     }

@@ -1,0 +1,136 @@
+package dev.pileus.bench;
+
+import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.StockHome;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/// Measures `pileus backup run` beside a loop over `incus export`, on two members of Incus, through
+/// the unix socket and HTTPS. A quarter of the data is random, and the rest is zeros.
+///
+/// @param instances how many stopped containers share the data
+record BackupTimes(int instances, String compression, PrintWriter out) {
+    private static final int MEGABYTE = 1_000_000;
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    void run(List<Integer> megabytes) {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2))) {
+            var stock =
+                    new StockHome(
+                            Files.createDirectory(cluster.root().resolve("bench")),
+                            cluster.member("m1").stateDir());
+            var address = "https://" + cluster.member("m1").hostAndPort();
+            stock.incus("remote", "add", "https", cluster.issueTrustToken("stock")).output();
+            backUp(
+                    stock.folder(),
+                    address,
+                    "--dry-run",
+                    "--token=" + cluster.issueTrustToken("pileus"));
+            for (int index = 0; index < instances; index++) {
+                cluster.client("init", RealCluster.IMAGE, "c" + index, "--target", member(index));
+            }
+            for (int size : megabytes) {
+                fill(cluster, size / instances);
+                compare(size, stock, "local", "unix:" + cluster.socket("m1"));
+                compare(size, stock, "https", address);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static String member(int index) {
+        return "m" + (1 + index % 2);
+    }
+
+    private void fill(RealCluster cluster, int megabytes) throws IOException {
+        var random = new SplittableRandom(1);
+        var noise = new byte[MEGABYTE / 4];
+        for (int index = 0; index < instances; index++) {
+            var file =
+                    cluster.member(member(index))
+                            .stateDir()
+                            .resolve("containers/c" + index + "/rootfs/data");
+            try (var output = new FileOutputStream(file.toFile())) {
+                for (int written = 0; written < megabytes; written++) {
+                    random.nextBytes(noise);
+                    output.write(Arrays.copyOf(noise, MEGABYTE));
+                }
+            }
+            DurableFiles.sync(file);
+        }
+    }
+
+    private void compare(int megabytes, StockHome stock, String remote, String target)
+            throws IOException, InterruptedException {
+        var exports = Files.createDirectory(stock.folder().resolve("exports"));
+        long began = System.nanoTime();
+        for (int index = 0; index < instances; index++) {
+            stock.incus(
+                            "export",
+                            remote + ":c" + index,
+                            exports + "/" + index,
+                            "-q",
+                            "--compression=" + compression)
+                    .within(LIMIT)
+                    .output();
+        }
+        double loop = (System.nanoTime() - began) / 1e9;
+        Command.of("rm", "-r", exports.toString()).output();
+        began = System.nanoTime();
+        double peak = backUp(stock.folder(), target, "--compression=" + compression);
+        double backup = (System.nanoTime() - began) / 1e9;
+        out.printf(
+                Locale.ROOT,
+                "%5d MB, %s, %-5s  incus export %5.1f s  pileus backup %5.1f s  ratio %.2f  peak memory %.0f MB%n",
+                megabytes,
+                compression,
+                target.substring(0, target.indexOf(':')),
+                loop,
+                backup,
+                backup / loop,
+                peak);
+    }
+
+    /// Runs the command through its launcher, and returns its peak resident memory in megabytes.
+    private static double backUp(Path home, String target, String... more)
+            throws IOException, InterruptedException {
+        var log = home.resolve("log");
+        var builder =
+                new ProcessBuilder(
+                                System.getProperty("pileus.door"),
+                                "backup",
+                                "run",
+                                "--connect=" + target,
+                                "--to=" + home.resolve("backups"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
+        builder.command().addAll(List.of(more));
+        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        var process = builder.start();
+        double peak = 0;
+        while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
+            peak = Math.max(peak, ProcessUsage.peakMegabytes(process.pid()));
+        }
+        if (process.exitValue() != 0) {
+            throw new IllegalStateException(Files.readString(log));
+        }
+        return peak;
+    }
+}
