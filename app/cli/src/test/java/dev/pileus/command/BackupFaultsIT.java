@@ -14,8 +14,10 @@ import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +60,7 @@ class BackupFaultsIT {
 mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
 /usr/bin/%2$s -c | {
     dd bs=1k count=200 iflag=fullblock status=none
-    touch %1$s/held
+    echo $$ >%1$s/pid && touch %1$s/held
     while [ -e %1$s/held ]; do sleep 0.05; done
     cat
 }
@@ -192,14 +194,42 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     }
 
     @Test
-    void refusesTheTruncatedArchiveOfAFullServer() throws IOException {
+    void aFullServerGivesAnIncompleteBackup() throws IOException {
+        assertThat(withFullServer(backups)).contains("no space left");
+    }
+
+    @Test
+    @RealLxd
+    void refusesTheTruncatedArchiveThatLxdCallsASuccess() throws IOException {
+        try (var lxd = LxdCluster.start(ClusterOptions.size(1))) {
+            lxd.client("init", RealCluster.IMAGE, "web");
+            assertThat(withFullServer(new BackupFixture(lxd, home))).contains("truncated");
+        }
+    }
+
+    @Test
+    void refusesADirectExportThatBreaksOff() throws Exception {
+        var run = held("gzip");
+        ProcessHandle.of(Long.parseLong(Files.readString(tools.resolve("pid")).strip()))
+                .orElseThrow()
+                .children()
+                .forEach(ProcessHandle::destroyForcibly);
+
+        assertThat(run.waitFor()).isEqualTo(1);
+        assertThat(BackupFixture.omissions(backups.latest())).containsExactly("failed default/web");
+    }
+
+    /// Lets the server's disk fill up just before an archive's end, and returns the run's output.
+    private static String withFullServer(BackupFixture backups) throws IOException {
         long size = backups.complete("--compression=zstd").items().getFirst().bytes();
         try (var _ =
-                mount(cluster.member("m1").stateDir().resolve("backups/instances"), size - 8192)) {
+                mount(
+                        backups.cluster().member("m1").stateDir().resolve("backups/instances"),
+                        size - 8192)) {
             var result = backups.run("--compression=zstd");
 
             assertThat(backups.incomplete(result)).containsExactly("failed default/web");
-            assertThat(result.out()).contains("truncated");
+            return result.out();
         }
     }
 
