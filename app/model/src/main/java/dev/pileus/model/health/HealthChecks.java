@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /// Runs the health checks. Their reports include muted findings until [MuteBook#apply] has filtered
 /// them.
@@ -75,15 +74,9 @@ public final class HealthChecks {
     /// Does what `check` does, with each check under its own code. Not API.
     public static Assessment assess(ClusterConnection connection, InstantSource time)
             throws InterruptedException {
-        return assess(connection, image -> image, time);
-    }
 
-    /// Does the same with further observations, which `inform` adds to the image. Not API.
-    public static Assessment assess(
-            ClusterConnection connection, UnaryOperator<ClusterImage> inform, InstantSource time)
-            throws InterruptedException {
         var api = connection.api();
-        var image = inform.apply(FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time));
+        var image = FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time);
         return assess(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
     }
 
