@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
@@ -16,8 +17,13 @@ import dev.pileus.model.health.MuteBook;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.OwnCluster;
+import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.SshBastion;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
@@ -73,6 +79,46 @@ class CheckAllIT {
             check(0);
             check(1, "--ignore-mutes");
         }
+    }
+
+    @Test
+    void showsTheLastBackupAlsoWithoutQuorum(@OwnCluster IncusCluster cluster) throws IOException {
+        trust(cluster, "tokyo", "direct");
+        assertThat(check(0).at("/0/last_backup").isNull()).isTrue();
+        var run =
+                InProcessCommand.in(home)
+                        .run(
+                                "backup",
+                                "run",
+                                "--connect=tokyo",
+                                "--to=" + Files.createDirectory(home.resolve("vault")));
+        assertThat(run.status()).as("%s", run).isZero();
+        var taken = check(0).at("/0/last_backup");
+        assertThat(taken.isString()).isTrue();
+
+        cluster.killDaemon("m3");
+        cluster.awaitStatus("m3", MemberStatus.OFFLINE);
+        ConnectionBook.in(home).save(at("gone", "unix:" + home.resolve("none")));
+        assertThat(check(2).at("/0/members_answering").asInt()).isEqualTo(2);
+
+        cluster.killDaemon("m2");
+        assertThat(check(3, "--timeout=5").at("/0/last_backup")).isEqualTo(taken);
+    }
+
+    @Test
+    @RealLxd
+    @RealPileus
+    void listsOtherProductsOnceEach(LxdCluster lxd, @OwnCluster("m1") PileusCluster pileus)
+            throws IOException {
+        trust(pileus, "engine", "direct");
+        var book = ConnectionBook.in(home);
+        book.save(at("engine-socket", "unix:" + pileus.socket("m1")));
+        book.save(at("lxd", "unix:" + lxd.socket("m1")));
+        book.save(at("lxd-m2", "unix:" + lxd.socket("m2")));
+
+        assertThat(check(1).findValuesAsString("server"))
+                .map(server -> server.replaceFirst(" .*", ""))
+                .containsExactly("Pileus", "LXD");
     }
 
     @Test

@@ -131,6 +131,28 @@ class AllClustersIT {
         }
     }
 
+    @Test
+    void fiftyClustersFitASmallWindow() throws Exception {
+        try (var window = open()) {
+            for (int number = 1; number <= 50; number++) {
+                window.services()
+                        .book()
+                        .save(
+                                at(
+                                        "production-frankfurt-" + number,
+                                        "unix:" + settings.resolve("s" + number)));
+            }
+            window.resize(1100, 700);
+
+            window.run("fleet.show");
+
+            awaitRow(window, "production-frankfurt-50", "Unknown since", "on this computer");
+            window.photograph("all-clusters-fifty");
+            window.assertNothingCut("#fleet");
+            assertThat(window.dialogFits()).isTrue();
+        }
+    }
+
     private static void awaitRow(LiveConsole window, String name, String... texts) {
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
