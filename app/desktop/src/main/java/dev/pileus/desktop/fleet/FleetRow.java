@@ -28,7 +28,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /// The nodes of one cluster in the list of all clusters.
 final class FleetRow {
     /// The share of the width that each column takes, in percent.
-    private static final List<Integer> WIDTHS = List.of(12, 30, 8, 9, 10, 11, 14, 6);
+    private static final List<Integer> WIDTHS = List.of(15, 29, 8, 9, 9, 11, 13, 6);
 
     private final Messages messages;
     private final FleetWorkflow workflow;
