@@ -105,12 +105,14 @@ public record ClusterSummary(
         };
     }
 
-    /// Keeps the most telling row of each cluster, in the place of its first row.
+    /// Keeps the most telling row of each cluster, in the place of its first row. Among equals it
+    /// prefers a connection with a production or read-only mark, since the row opens that one.
     static <T> List<T> distinct(List<T> rows, Function<T, ClusterSummary> summary) {
         var kept = new ArrayList<T>();
         var better =
                 BinaryOperator.minBy(
-                        Comparator.comparing(summary.andThen(ClusterSummary::condition)));
+                        Comparator.comparing(summary.andThen(ClusterSummary::condition))
+                                .thenComparing(row -> !summary.apply(row).isGuarded()));
         for (var row : rows) {
             IntStream.range(0, kept.size())
                     .filter(index ->
@@ -121,6 +123,11 @@ public record ClusterSummary(
                             () -> kept.add(row));
         }
         return List.copyOf(kept);
+    }
+
+    private boolean isGuarded() {
+        return entry instanceof FleetEntry.Usable(_, var connection, _)
+                && (connection.mark().isProduction() || connection.mark().readOnly());
     }
 
     /// Does not let a remembered identity hide an unknown cluster behind one that answers: the

@@ -14,6 +14,7 @@ import dev.pileus.model.backupjob.internal.RecordedRun;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.fleet.internal.ClusterSummary.Condition;
 import dev.pileus.model.health.CheckCode;
@@ -89,6 +90,15 @@ class FleetBoardTest {
         board.record(checked(osaka, "a", List.of(), Severity.WARNING));
 
         assertThat(headlines()).containsExactly("warning");
+    }
+
+    @Test
+    void aSharedRowOpensTheMarkedConnection() {
+        var mark = new ConnectionMark(ConnectionMark.Purpose.PRODUCTION, false);
+        var marked = new FleetEntry.Usable("prod", osaka.connection().marked(mark), Route.DIRECT);
+        var rows = List.of(checked(tokyo, "a", List.of()), checked(marked, "a", List.of()));
+
+        assertThat(ClusterSummary.distinct(rows, row -> row)).containsExactly(rows.getLast());
     }
 
     @Test
