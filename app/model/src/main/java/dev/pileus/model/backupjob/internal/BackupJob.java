@@ -95,9 +95,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
     /// Prepares a run whose recording has begun.
     public Prepared backUp(BackupSettings settings, RetentionPolicy policy, RunRecorder begun) {
         var journal = journal();
-        if (!journal.id().equals(begun.journal().id())) {
-            throw new FailedException(Phrase.of("backupjob.health.replaced"));
-        }
+        begun.confirm(journal);
         return backUp(settings, policy, journal, () -> begun);
     }
 

@@ -29,7 +29,7 @@ public final class RunRecorder implements AutoCloseable {
     /// How many runs without a backup are remembered, of each scope and way of starting.
     private static final int REMEMBERED = 10;
 
-    private final BackupJournal journal;
+    private BackupJournal journal;
     private Optional<WriterLock> lock = Optional.empty();
     private RecordedRun run;
     private Optional<Phrase> fault = Optional.empty();
@@ -72,8 +72,13 @@ public final class RunRecorder implements AutoCloseable {
         return fault.map(why -> new Remark(Tone.CAUTION, Phrase.of("backupjob.unrecorded"), why));
     }
 
-    BackupJournal journal() {
-        return journal;
+    /// Checks that the cluster which has answered is that of the run, and from then on records its
+    /// present certificates.
+    void confirm(BackupJournal connected) {
+        if (!connected.id().equals(journal.id())) {
+            throw new FailedException(Phrase.of("backupjob.health.replaced"));
+        }
+        journal = connected;
     }
 
     /// Records the backup that the run has written.

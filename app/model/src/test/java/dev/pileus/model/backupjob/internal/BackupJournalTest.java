@@ -66,6 +66,17 @@ class BackupJournalTest {
     }
 
     @Test
+    void aScheduledRunLearnsANewCertificateAndRefusesAnotherCluster() throws IOException {
+        try (var recorder = journal.begin(folder, BackupScope.EVERYTHING, true, NOW)) {
+            assertThatThrownBy(() -> recorder.confirm(open("other", "x")))
+                    .hasMessageContaining("replaced");
+            recorder.confirm(open("new", "m1", "m2", "m3"));
+            recorder.wrote(write(folder, 0, "web"));
+        }
+        assertThat(new BackupJournals(configuration).seenAs("prod", "new")).isPresent();
+    }
+
+    @Test
     void warnsUntilTheScheduleDelivers() throws IOException {
         assertThat(findings()).containsExactly("none", "schedule");
         record(write(folder, 37, "web"), true);
