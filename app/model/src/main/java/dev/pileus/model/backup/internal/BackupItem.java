@@ -7,6 +7,7 @@ import dev.pileus.base.internal.FileNames;
 import dev.pileus.model.change.internal.DataIdentity;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +52,14 @@ public record BackupItem(
 
     /// Returns what the archive is a copy of.
     public DataIdentity identity() {
-        if (instance != null) {
-            return DataIdentity.of(instance);
-        }
-        return volume == null
-                ? new DataIdentity(DataIdentity.Kind.valueOf(kind.name()), label(), uuid)
-                : DataIdentity.of(pool, volume);
+        var origin =
+                Optional.ofNullable(instance)
+                        .map(DataIdentity::of)
+                        .or(() ->
+                                Optional.ofNullable(volume).map(one -> DataIdentity.of(pool, one)))
+                        .map(DataIdentity::origin);
+        return new DataIdentity(
+                DataIdentity.Kind.valueOf(kind.name()), label(), origin.orElse(uuid));
     }
 
     /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.
