@@ -10,6 +10,7 @@ import dev.pileus.model.text.Phrase;
 final class BackupsCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
+        boolean readable = run.has();
         var known = BackupStatus.of(run.image());
         known.flatMap(BackupStatus::fault).ifPresent(run::couldNotCheck);
         if (known.filter(BackupStatus::replaced).isPresent()) {
@@ -24,8 +25,10 @@ final class BackupsCheck implements HealthCheck {
         if (setup.isPresent()) {
             checkAge(run, known.orElseThrow(), setup.get());
             checkRuns(run, known.orElseThrow(), setup.get());
-        } else if (run.has()) {
-            run.doesNotApply(Phrase.of("backupjob.notSetUp"));
+        } else if (readable) {
+            run.doesNotApply(
+                    Phrase.of(
+                            known.isPresent() ? "backupjob.notSetUp" : "backupjob.health.unread"));
         }
     }
 
