@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backupjob.internal.BackupJournal;
 import dev.pileus.model.backupjob.internal.BackupJournals;
 import dev.pileus.model.backupjob.internal.BackupSchedule;
 import dev.pileus.model.backupjob.internal.BackupSetup;
@@ -22,6 +23,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +61,7 @@ class BackupRetentionIT {
                 first.startedAt());
 
         prunesAcrossANewCertificate(first);
+        runsTheJobOverASavedConnection(journal);
         refusesAnUnmountedFolder();
         cluster.stopDaemon("m1");
         assertThat(backups.run().status()).isEqualTo(1);
@@ -126,6 +129,35 @@ class BackupRetentionIT {
         }
         backups.assertWhole(first);
         assertThat(backups.run("--keep-last=1").out()).contains("Deleted 2 backups, and kept 1.");
+    }
+
+    private void runsTheJobOverASavedConnection(BackupJournal journal) throws IOException {
+        var cluster = backups.cluster();
+        var before = (Properties) System.getProperties().clone();
+        System.setProperty("pileus.door", Files.createFile(home.resolve("launcher")).toString());
+        try {
+            assertThat(connected("backup", "schedule", "--to=" + home.resolve("absent")))
+                    .contains("Create or mount it");
+            assertThat(connected("backup", "schedule", "--to=" + home, "--at=24:00"))
+                    .contains("status=2");
+            assertThat(connected("backup", "schedule", "--to=" + home, "--project=typo"))
+                    .contains("status=1", "typo");
+            assertThat(
+                            backups.pileus(
+                                            "backup",
+                                            "schedule",
+                                            "--to=" + backups.folder(),
+                                            "--keep-last=1",
+                                            "--connect=https://"
+                                                    + cluster.member("m2").hostAndPort(),
+                                            "--token=" + cluster.issueTrustToken("job"))
+                                    .toString())
+                    .contains("every day at 02:00");
+        } finally {
+            System.setProperties(before);
+        }
+        assertThat(backups.pileus("backup", "job", journal.id()).toString())
+                .contains("status=0", "Deleted 1 backup, and kept 1.");
     }
 
     private void refusesAnUnmountedFolder() throws IOException {
