@@ -79,7 +79,7 @@ class BackupAgeIT {
             cluster.client("init", RealCluster.IMAGE, "db");
 
             window.click("#nav-health");
-            window.awaitSaid("The last complete backup is not current: 3 days ago.");
+            window.awaitSaid("The last complete backup is not current: 3 days ago");
             window.photographInAllLooks("backup-health");
             window.act(
                     "instance.delete",

@@ -38,7 +38,7 @@ final class BackupsCheck implements HealthCheck {
             warn(
                     run,
                     "folder",
-                    Phrase.of("backupjob.folder.silent", setup.folder()),
+                    Phrase.of("backupjob.health.folder", setup.folder()),
                     Phrase.of("backupjob.health.folder.evidence"),
                     "backupjob.health.mount");
         } else if (last.isEmpty()) {

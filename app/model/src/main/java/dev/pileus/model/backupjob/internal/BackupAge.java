@@ -78,9 +78,19 @@ public final class BackupAge {
                                     DataIdentity.names(List.copyOf(held.keySet())),
                                     BackupStatus.age(oldest, now),
                                     new Phrase.FullMoment(oldest)),
-                            Phrase.of(byName ? "backupjob.plan.byName" : "backupjob.plan.later")));
+                            Phrase.of(
+                                    byName
+                                            ? "backupjob.plan.byName"
+                                            : limit(destroyed.getFirst()))));
         }
         return remarks;
+    }
+
+    private static String limit(DataIdentity data) {
+        return switch (data.kind()) {
+            case INSTANCE, VOLUME -> "backupjob.plan.later";
+            case POOL, PROJECT -> "backupjob.plan.definition";
+        };
     }
 
     private static Optional<Instant> newestCopy(DataIdentity data, BackupCoverage inventory) {

@@ -76,7 +76,7 @@ public final class RunRecorder implements AutoCloseable {
     /// present certificates.
     void confirm(BackupJournal connected) {
         if (!connected.id().equals(journal.id())) {
-            throw new FailedException(Phrase.of("backupjob.health.replaced"));
+            throw new FailedException(Phrase.of("backupjob.replaced"));
         }
         journal = connected;
     }
