@@ -46,7 +46,7 @@ public interface SavedPlan {
             case ChangeRequest change -> new PlanFile(title, now, cluster, change, consequences);
             case InternalRequest change ->
                     new PlanFormat.Version2(title, now, cluster, change, consequences);
-            default -> throw new IllegalArgumentException("No format for " + request.getClass());
+            default -> throw new PlanFileException(Phrase.of("planfile.unsaved.noRequest"));
         };
     }
 
