@@ -121,6 +121,11 @@ public sealed class ServerApi permits ServerClient {
         return new BackupCalls(calls, InstantSource.system());
     }
 
+    /// Returns the calls that copy instances between separate servers. Not API.
+    public final MigrationCalls migrations() {
+        return new MigrationCalls(calls);
+    }
+
     public final NetworkCalls networks() {
         return new NetworkCalls(calls);
     }
