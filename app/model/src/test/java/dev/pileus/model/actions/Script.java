@@ -77,6 +77,12 @@ public final class Script implements AutoCloseable {
         return this;
     }
 
+    /// Drops the responses for a path, so that others can follow at once.
+    public Script forgets(String path) {
+        responses.remove(path);
+        return this;
+    }
+
     public Script begins(String path, String operation) {
         return says(path, "async", operation);
     }

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 /// The file formats of exports, each with a test for its proper end. Incus and LXD report success
 /// for an export whose last write has failed on a full disk, and end a failed direct export like a
 /// complete one.
-enum ArchiveFormat {
+public enum ArchiveFormat {
     GZIP(".tar.gz"),
     ZSTD(".tar.zst"),
     XZ(".tar.xz"),
@@ -50,7 +50,7 @@ enum ArchiveFormat {
     /// Reads all of an archive.
     ///
     /// @throws IOException if it is truncated or malformed
-    void readToEnd(InputStream archive) throws IOException {
+    public void readToEnd(InputStream archive) throws IOException {
         var input = new BufferedInputStream(archive, BUFFER);
         switch (this) {
             case GZIP -> {

@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Selects the devices that matter when a root disk is copied.
-final class DeviceFilters {
+public final class DeviceFilters {
     private DeviceFilters() {}
 
     /// Returns the sorted names of the devices that match.
-    static List<String> names(
+    public static List<String> names(
             Map<String, Map<String, String>> devices, Predicate<Map<String, String>> filter) {
         return devices.entrySet().stream()
                 .filter(device -> filter.test(device.getValue()))
@@ -20,27 +20,27 @@ final class DeviceFilters {
                 .toList();
     }
 
-    static boolean isRoot(Map<String, String> device) {
+    public static boolean isRoot(Map<String, String> device) {
         return "disk".equals(device.get("type")) && "/".equals(device.get("path"));
     }
 
     /// Matches custom volumes and paths of the host.
-    static boolean isAttachedDisk(Map<String, String> device) {
+    public static boolean isAttachedDisk(Map<String, String> device) {
         return isVolume(device)
                 || ("disk".equals(device.get("type"))
                         && device.getOrDefault("source", "").matches("(/|ceph(fs)?:).*"));
     }
 
-    static boolean isVolume(Map<String, String> device) {
+    public static boolean isVolume(Map<String, String> device) {
         return "disk".equals(device.get("type")) && !isRoot(device) && device.containsKey("pool");
     }
 
-    static boolean isDependent(Map<String, String> device) {
+    public static boolean isDependent(Map<String, String> device) {
         return Flags.isOn(device.getOrDefault("dependent", ""));
     }
 
     /// Matches a device with an address, a port or hardware that only one instance can have.
-    static boolean isExclusive(Map<String, String> device) {
+    public static boolean isExclusive(Map<String, String> device) {
         return Stream.of("ipv4.address", "ipv6.address", "hwaddr", "host_name", "address")
                         .anyMatch(device::containsKey)
                 || "physical".equals(device.get("nictype"))

@@ -1,0 +1,236 @@
+package dev.pileus.model.transfer.internal;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.api.Profile;
+import dev.pileus.model.copies.internal.DeviceFilters;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.restore.internal.ConfigDifference;
+import dev.pileus.model.restore.internal.TargetCheck;
+import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferOptions.Mode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Collects the obstacles, cautions and losses of one transfer, without asking a server.
+final class TransferChecks {
+    private final TransferSurvey survey;
+    private final ClusterImage source;
+    private final TransferTarget target;
+    private final Instance instance;
+    private final List<Remark> obstacles = new ArrayList<>();
+    private final List<Remark> cautions = new ArrayList<>();
+    private final List<Phrase> losses = new ArrayList<>();
+
+    TransferChecks(TransferSurvey survey, ClusterImage source) {
+        this.survey = survey;
+        this.source = source;
+        this.target = survey.target();
+        this.instance = survey.instance();
+    }
+
+    TransferPlan plan() {
+        checkConnections();
+        checkOriginal();
+        if (survey.moves()) {
+            checkMove();
+        } else {
+            checkCopy();
+        }
+        survey.earlier().ifPresent(this::checkRefresh);
+        checkDisks();
+        checkProfiles();
+        checkTarget();
+        return new TransferPlan(survey, obstacles.stream().distinct().toList(), cautions, losses);
+    }
+
+    private void checkConnections() {
+        boolean archives = survey.mode() == Mode.ARCHIVE;
+        refuseIf(target.isServedBy(source.server()), "transfer.sameCluster", target.name());
+        refuseIf(target.mark().readOnly(), "transfer.readOnly", target.name());
+        refuseIf(survey.crossesProducts() && !archives, "transfer.products");
+        refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
+        require(archives ? Right.BACKUPS : Right.EDIT, survey.key(), source);
+        if (archives) {
+            cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
+        }
+    }
+
+    private void checkOriginal() {
+        var member = instance.location();
+        refuseIf(
+                source.member(member).filter(MemberImage::isSilent).isPresent(),
+                "copies.silent",
+                member);
+        refuseIf(
+                !instance.isRunning() && !survey.original().isStopped(),
+                "copies.state",
+                survey.originalTitle());
+        OwnWork.of(source).refusal(member).ifPresent(obstacles::add);
+    }
+
+    private void checkMove() {
+        var title = survey.originalTitle();
+        require(Right.DELETE, survey.key(), source);
+        refuseIf(
+                Flags.isOn(instance.setting("security.protection.delete")),
+                "transfer.move.protected",
+                title,
+                "security.protection.delete");
+        refuseIf(instance.stateful(), "transfer.move.stateful", title);
+        if (survey.restarts()) {
+            require(Right.POWER, survey.key(), source);
+            require(Right.POWER, survey.options().copy(), target.image());
+            refuseIf(instance.ephemeral(), "copies.ephemeral", title);
+            refuseIf(
+                    Flags.isOn(instance.setting("security.protection.start")),
+                    "transfer.move.protected",
+                    title,
+                    "security.protection.start");
+            cautions.add(Remark.caution("copies.stops", title));
+        }
+        losses.add(Phrase.of("transfer.move.consent", title));
+        warnOfAny(survey.original().backups(), "copies.backups");
+    }
+
+    private void checkCopy() {
+        if (instance.isRunning()) {
+            cautions.add(Remark.caution("transfer.copy.running", survey.originalTitle()));
+        }
+        if (Flags.isOn(instance.setting("boot.autostart"))) {
+            cautions.add(Remark.caution("transfer.copy.autostart"));
+        }
+        warnOfAny(
+                DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isExclusive),
+                "transfer.copy.exclusive");
+    }
+
+    private void checkRefresh(InstanceReading earlier) {
+        var title = survey.copyTitle();
+        var copy = earlier.instance();
+        if (!CopyMarker.isCopyOf(instance, copy)) {
+            obstacles.add(Remark.danger("transfer.refresh.foreign", title, survey.originalTitle()));
+            return;
+        }
+        var wanted = survey.options().place();
+        require(Right.EDIT, survey.options().copy(), target.image());
+        refuseIf(!earlier.isStopped(), "transfer.refresh.running", title);
+        refuseIf(
+                !List.of("", earlier.pool()).contains(wanted.pool())
+                        || !List.of("", copy.location()).contains(wanted.member()),
+                "transfer.refresh.place",
+                title);
+        cautions.add(Remark.caution("transfer.refresh.overwrites", title));
+        warnOfAny(earlier.snapshotsMissingIn(survey.original()), "transfer.refresh.snapshots");
+        if (CopyMarker.wasStarted(instance, copy)) {
+            cautions.addFirst(Remark.danger("transfer.refresh.started", title));
+            losses.add(Phrase.of("transfer.refresh.consent", title));
+        }
+    }
+
+    /// Checks the arrival as that of a new instance, on a target without the earlier copy.
+    private void checkTarget() {
+        boolean isNew = survey.earlier().isEmpty();
+        var image =
+                target.image()
+                        .withInstances(
+                                target.image().instances().stream()
+                                        .filter(one ->
+                                                isNew
+                                                        || !InstanceKey.of(one)
+                                                                .equals(survey.options().copy()))
+                                        .toList());
+        Stream.of(
+                        Part.SERVER,
+                        Part.INSTANCES,
+                        Part.PROJECTS,
+                        Part.PROFILES,
+                        Part.POOLS,
+                        Part.NETWORKS)
+                .forEach(part -> requireRead(target.name(), image, part));
+        var check = new TargetCheck(image, image.definitions(), target.volumes());
+        check.useSpace(target.standaloneSpace());
+        if (survey.mode() == Mode.ARCHIVE) {
+            check.importRefusal(instance, survey.place()).ifPresent(obstacles::add);
+        }
+        check.add(instance, survey.place(), survey.rewrite(), isNew ? survey.bytes() : 0)
+                .forEach(remark ->
+                        (remark.tone() == Tone.DANGER ? obstacles : cautions).add(remark));
+        if (!isNew || survey.bytes() == 0) {
+            cautions.add(Remark.neutral("transfer.room.unknown"));
+        }
+    }
+
+    private void checkProfiles() {
+        for (var name : instance.profiles()) {
+            var differences =
+                    profile(source, instance.project(), name)
+                            .flatMap(here ->
+                                    profile(target.image(), survey.place().project(), name)
+                                            .map(there -> ConfigDifference.of(here, there)))
+                            .orElse(List.of());
+            if (!differences.isEmpty()) {
+                cautions.add(
+                        Remark.caution(
+                                "transfer.profile.differs",
+                                name,
+                                target.name(),
+                                String.join(", ", differences)));
+            }
+        }
+        requireRead(survey.source(), source, Part.PROFILES);
+    }
+
+    private void requireRead(String name, ClusterImage cluster, Part part) {
+        Doubt.about(cluster, part)
+                .ifPresent(doubt ->
+                        obstacles.add(
+                                Remark.danger("transfer.unread", name, DoubtTexts.of(doubt))));
+    }
+
+    private static Optional<Profile> profile(ClusterImage image, String project, String name) {
+        return image.definitions()
+                .profile(image.definitions().home(project, "features.profiles"), name);
+    }
+
+    private void checkDisks() {
+        var dependent = DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isDependent);
+        refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
+        var attached =
+                DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isAttachedDisk);
+        warnOfAny(attached, "transfer.disks");
+        if (survey.moves() && !attached.isEmpty()) {
+            losses.add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));
+        }
+    }
+
+    private void require(Right right, InstanceKey key, ClusterImage cluster) {
+        right.refusal(new Entity.Instance(key.project(), key.name()), cluster)
+                .ifPresent(obstacles::add);
+    }
+
+    private void refuseIf(boolean applies, String key, Object... arguments) {
+        if (applies) {
+            obstacles.add(Remark.danger(key, arguments));
+        }
+    }
+
+    private void warnOfAny(List<String> names, String key) {
+        if (!names.isEmpty()) {
+            cautions.add(Remark.caution(key, String.join(", ", names)));
+        }
+    }
+}

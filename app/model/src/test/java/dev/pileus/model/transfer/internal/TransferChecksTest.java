@@ -1,0 +1,88 @@
+package dev.pileus.model.transfer.internal;
+
+import static dev.pileus.model.transfer.internal.SampleTransfer.WEB;
+import static dev.pileus.model.transfer.internal.SampleTransfer.cluster;
+import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
+import static dev.pileus.model.transfer.internal.SampleTransfer.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferRun.Stage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class TransferChecksTest {
+    static Stream<Arguments> obstacles() {
+        return Stream.of(
+                Arguments.of(Kind.MOVE, WEB.passing(), cluster(), "ephemeral"),
+                Arguments.of(
+                        Kind.MOVE,
+                        WEB.with("security.protection.delete", "true"),
+                        cluster(),
+                        "protected"),
+                Arguments.of(
+                        Kind.MOVE,
+                        WEB.with("security.protection.start", "true"),
+                        cluster(),
+                        "protected"),
+                Arguments.of(
+                        Kind.MOVE, WEB.status(StatusCode.FROZEN), cluster(), "running or stopped"),
+                Arguments.of(
+                        Kind.MOVE,
+                        WEB.device("data", "type=disk", "dependent=true"),
+                        cluster(),
+                        "dependent"),
+                Arguments.of(Kind.MOVE, WEB, cluster().add(WEB), "already in use"),
+                Arguments.of(
+                        Kind.COPY,
+                        WEB,
+                        cluster().unread(Part.INSTANCES, "timeout"),
+                        "b cannot be checked"),
+                Arguments.of(Kind.REFRESH, WEB, cluster().stopped("m1", "web"), "not marked"),
+                Arguments.of(Kind.REFRESH, WEB, marked("1 u2 default/web 0"), "not marked"),
+                Arguments.of(Kind.REFRESH, WEB, marked("1 u1 default/web2 0"), "not marked"),
+                Arguments.of(Kind.REFRESH, WEB, marked("2 u1 default/web 0"), "not marked"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("obstacles")
+    void refuses(Kind kind, Guest original, Scene target, String reason) {
+        var harmless = kind == Kind.REFRESH ? marked("1 u1 default/web 0") : cluster();
+        assertThat(text(plan(kind, WEB, harmless).obstacles())).doesNotContain(reason);
+        assertThat(text(plan(kind, original, target).obstacles())).contains(reason);
+    }
+
+    @Test
+    void asksBeforeAMoveLeavesADiskBehind() {
+        var plan =
+                plan(
+                        Kind.MOVE,
+                        WEB.device("data", "type=disk", "pool=local", "source=v"),
+                        cluster());
+        assertThat(plan.losses()).contains(Phrase.of("transfer.disks.consent", "data"));
+    }
+
+    @Test
+    void doesNotStartWhatWasStopped() {
+        assertThat(plan(Kind.MOVE, WEB.status(StatusCode.STOPPED), cluster()).steps())
+                .map(StepPlan.Step::task)
+                .containsExactly(Stage.SEND, Stage.VERIFY, Stage.DELETE);
+    }
+
+    private static Scene marked(String marker) {
+        return cluster().add(WEB.status(StatusCode.STOPPED).with(CopyMarker.KEY, marker));
+    }
+
+    private static TransferPlan plan(Kind kind, Guest original, Scene target) {
+        return new TransferChecks(survey(kind, original, target), cluster().image()).plan();
+    }
+}

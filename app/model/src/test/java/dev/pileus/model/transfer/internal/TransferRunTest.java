@@ -1,0 +1,158 @@
+package dev.pileus.model.transfer.internal;
+
+import static dev.pileus.model.transfer.internal.SampleTransfer.WEB;
+import static dev.pileus.model.transfer.internal.SampleTransfer.cluster;
+import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
+import static dev.pileus.model.transfer.internal.SampleTransfer.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchRuntimeException;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferRun.Stage;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Covers the failures of a move that real servers cannot be made to have at the right moment.
+class TransferRunTest {
+    private static final String PATH = "/1.0/instances/web";
+    private static final String WAIT = "/1.0/operations/op/wait";
+    private static final Guest RUNNING = WEB.with("user.role", "shop");
+    private static final Guest STOPPED = RUNNING.status(StatusCode.STOPPED);
+
+    private final Script source = server(PATH);
+    private final Script target = server("/1.0/instances").refuses("GET " + PATH, 404, "Not found");
+
+    /// What the servers begin to answer before each stage.
+    private final Map<Stage, Runnable> before =
+            new EnumMap<>(
+                    Map.<Stage, Runnable>of(
+                            Stage.STOP, () -> shows(source, RUNNING),
+                            Stage.SEND, () -> shows(source, STOPPED),
+                            Stage.VERIFY, () -> shows(target, STOPPED),
+                            Stage.DELETE, () -> shows(target, RUNNING)));
+
+    TransferRunTest() throws Exception {}
+
+    @AfterEach
+    void close() {
+        source.close();
+        target.close();
+    }
+
+    @Test
+    void keepsTheOriginalIfOnlyTheTargetReportsSuccess() {
+        source.forgets(WAIT).refuses(WAIT, 404, "Operation not found");
+        assertKept("started again", "b:web does not exist");
+    }
+
+    @Test
+    void keepsTheOriginalIfAKeyOrSnapshotIsMissing() {
+        source.forgets(PATH + "/snapshots").answers(PATH + "/snapshots", "[{\"name\":\"s1\"}]");
+        before.put(Stage.VERIFY, () -> shows(target, WEB.status(StatusCode.STOPPED)));
+        assertKept("user.role, snapshots/s1", "started again", "may be incomplete");
+    }
+
+    @Test
+    void keepsTheOriginalIfTheCopyStopsAfterItsStart() {
+        before.remove(Stage.DELETE);
+        assertKept("not in the expected state", "started again");
+    }
+
+    @Test
+    void leavesTheOriginalStoppedWhileTheCopyMayRun() {
+        before.put(
+                Stage.DELETE,
+                () -> target.forgets("GET " + PATH).refuses("GET " + PATH, 500, "no leader"));
+        assertKept("may be running");
+        assertThat(source.requests()).noneMatch(one -> one.contains("\"start\""));
+    }
+
+    @Test
+    void leavesTheCopyRunningIfTheDeletionFails() {
+        source.refuses("DELETE " + PATH, 500, "busy");
+        assertThat(move()).contains("has taken over");
+        assertThat(source.requests()).last().asString().startsWith("DELETE " + PATH);
+        assertThat(target.requests()).noneMatch(one -> one.contains("\"stop\""));
+    }
+
+    @Test
+    void importsNoDamagedExport(@TempDir Path folder) {
+        source.begins("POST " + PATH + "/backups", "{\"id\":\"op\",\"status_code\":103}")
+                .answers(PATH + "/backups/export-ID/export", "{}");
+        var survey = survey(Kind.MOVE, STOPPED, cluster(), folder);
+        assertThat(
+                        catchRuntimeException(() ->
+                                ArchiveCopy.run(survey, source.client(), target.client(), _ -> {})))
+                .hasMessageContaining("backup.truncated");
+        assertThat(target.requests()).isEmpty();
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    private void assertKept(String... said) {
+        assertThat(move()).contains(said);
+        assertThat(source.requests()).noneMatch(one -> one.startsWith("DELETE " + PATH));
+    }
+
+    private String move() {
+        var silent =
+                new PlannedChange.Progress() {
+                    @Override
+                    public void tell(Phrase what, double share) {}
+
+                    @Override
+                    public void tell(Object row, PlanSheet.State state) {}
+                };
+        var run =
+                new TransferRun(
+                        survey(Kind.MOVE, RUNNING, cluster()),
+                        source.client(),
+                        target.client(),
+                        new SendProgress(silent, ""));
+        return text(
+                run.supervise(
+                                () -> {
+                                    var failure =
+                                            catchRuntimeException(() -> {
+                                                for (var stage : Stage.values()) {
+                                                    before.getOrDefault(stage, () -> {}).run();
+                                                    stage.run(source.client());
+                                                }
+                                            });
+                                    return PlannedChange.Outcome.failed(
+                                            List.of(
+                                                    new Remark(
+                                                            Tone.DANGER, ErrorTexts.of(failure))));
+                                })
+                        .remarks());
+    }
+
+    private static Script server(String migration) throws Exception {
+        return Script.start()
+                .answers("/1.0", "{\"auth\":\"trusted\"}")
+                .answers(PATH + "/snapshots", "[]")
+                .answers(PATH + "/backups", "[]")
+                .answers(PATH + "/state", "{}")
+                .begins("POST " + migration, "{\"id\":\"op\",\"status_code\":103}")
+                .answers(WAIT, "{\"id\":\"op\",\"status_code\":200}");
+    }
+
+    private static void shows(Script server, Guest guest) {
+        server.forgets("GET " + PATH)
+                .answers("GET " + PATH, Json.mapper().writeValueAsString(guest.instance()));
+    }
+}
