@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferPlan;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -32,17 +33,29 @@ final class ConsentOptions {
                 : Consent.to(plan);
     }
 
+    /// Asks likewise for a plan whose second cluster may be marked as production too.
+    void confirm(TransferPlan plan, ConnectedCluster source, Invocation invocation) {
+        var target =
+                plan.production().map(text -> new ConsentPrompt(text, "--production", production));
+        ConsentPrompt.confirm(
+                invocation,
+                Stream.concat(target.stream(), questions(plan.losses().stream(), source).stream())
+                        .toList());
+    }
+
     /// Returns whether [#obtain] waits for the user.
     boolean asks(PlannedChange plan, ConnectedCluster cluster) {
         return !questions(plan, cluster).stream().allMatch(ConsentPrompt::given);
     }
 
     private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
-        var statement =
-                plan.acknowledgement()
-                        .map(text -> new ConsentPrompt(text, "--acknowledge", acknowledge));
+        return questions(plan.acknowledgement().stream(), cluster);
+    }
+
+    private List<ConsentPrompt> questions(Stream<Phrase> statements, ConnectedCluster cluster) {
+        var first = statements.map(text -> new ConsentPrompt(text, "--acknowledge", acknowledge));
         var marked = ConsentPrompt.production(cluster, production);
         var last = new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes);
-        return Stream.concat(statement.stream(), Stream.of(marked, last)).toList();
+        return Stream.concat(first, Stream.of(marked, last)).toList();
     }
 }

@@ -18,6 +18,7 @@ final class Subcommands {
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),
                     new Entry("backup", BackupCommand::new),
+                    new Entry("copy", CopyCommand::new),
                     new Entry("history", HistoryCommand::new),
                     new Entry("login", LoginCommand::new),
                     new Entry("logout", LogoutCommand::new),

@@ -1,0 +1,148 @@
+package dev.pileus.command;
+
+import dev.pileus.api.Project;
+import dev.pileus.client.ClientException;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.Target;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferOptions;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferOptions.Mode;
+import dev.pileus.model.transfer.internal.TransferPlan;
+import dev.pileus.model.transfer.internal.TransferRequest;
+import dev.pileus.model.transfer.internal.TransferTarget;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pileus copy`: copies, refreshes or moves an instance to another cluster.
+@Command(
+        name = "copy",
+        description = {
+            "Copies or moves an instance to another cluster, or refreshes its copy there.",
+            "Exits with 0 when done, 1 on failure, and 4 if the plan is refused or not confirmed."
+        })
+final class CopyCommand extends ConsoleCommand {
+    @Parameters(paramLabel = "INSTANCE", description = "the original's name")
+    String instance = "";
+
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "TARGET",
+            converter = ConnectOptions.TargetText.class,
+            description = "the other cluster, named as for --connect")
+    private @Nullable Target to;
+
+    @Option(
+            names = "--project",
+            paramLabel = "PROJECT",
+            description = "the original's project (default)")
+    String project = Project.DEFAULT;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "another name for the copy")
+    String name = "";
+
+    @Option(
+            names = "--target-project",
+            paramLabel = "PROJECT",
+            description = "another project for the copy")
+    String targetProject = "";
+
+    @Option(names = "--pool", paramLabel = "POOL", description = "the copy's storage pool")
+    String pool = "";
+
+    @Option(names = "--member", paramLabel = "MEMBER", description = "the copy's member")
+    String member = "";
+
+    @Option(names = "--refresh", description = "overwrite an earlier copy, or create it")
+    boolean refresh;
+
+    @Option(names = "--move", description = "delete the original once the copy is verified")
+    boolean move;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            description = "auto, pull, push, relay or archive (auto)")
+    Mode mode = Mode.AUTO;
+
+    @Option(
+            names = "--temp-dir",
+            paramLabel = "DIRECTORY",
+            description = "holds the archive during an export and import")
+    Path folder = TransferOptions.defaultFolder();
+
+    @Mixin private final ConsentOptions confirmations = new ConsentOptions();
+
+    @Option(names = "--dry-run", description = "only check and print the plan")
+    boolean dryRun;
+
+    @Override
+    protected int run(Invocation invocation) throws InterruptedException {
+        if (move && refresh) {
+            throw new CommandFailure(Phrase.of("transfer.oneKind"), CommandFailure.USAGE);
+        }
+        try (var cluster = connect.open(invocation)) {
+            var plan = plan(cluster, invocation);
+            var messages = invocation.messages();
+            PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+            invocation.println("");
+            var consent = Consent.to(plan).onProduction();
+            ApplyCommand.refuse(
+                    PlanRunner.of(cluster.connection()).refusals(plan, consent),
+                    ApplyCommand.REFUSED);
+            if (dryRun) {
+                return 0;
+            }
+            confirmations.confirm(plan, cluster, invocation);
+            return new TerminalRun(invocation, plan).transfer(cluster, consent).isDone()
+                    ? 0
+                    : CommandFailure.FAILED;
+        }
+    }
+
+    private TransferPlan plan(ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException {
+        var saved =
+                ConnectOptions.found(invocation, cluster.connector(), Objects.requireNonNull(to))
+                        .connection();
+        var image = ClusterReading.fresh(cluster, invocation);
+        ClusterReading.require(image, Part.INSTANCES);
+        var key = new InstanceKey(project, instance);
+        if (image.instance(key).isEmpty()) {
+            throw new CommandFailure(Phrase.of("plan.missing", key.title()));
+        }
+        var place =
+                new ImportTarget(
+                        targetProject.isEmpty() ? project : targetProject,
+                        name.isEmpty() ? instance : name,
+                        pool,
+                        member);
+        var options =
+                new TransferOptions(
+                        move ? Kind.MOVE : refresh ? Kind.REFRESH : Kind.COPY, mode, place, folder);
+        try {
+            var target =
+                    TransferTarget.read(
+                            saved, cluster.connector(), cluster.book(), invocation.clock());
+            return TransferRequest.read(cluster.name(), cluster.connection(), key, target, options)
+                    .plan(image, PlanningContext.of(cluster.remote()));
+        } catch (ClientException | FailedException unread) {
+            throw new CommandFailure(ErrorTexts.of(unread));
+        }
+    }
+}

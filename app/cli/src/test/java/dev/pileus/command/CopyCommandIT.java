@@ -1,0 +1,460 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferOptions;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferOptions.Mode;
+import dev.pileus.model.transfer.internal.TransferRequest;
+import dev.pileus.model.transfer.internal.TransferTarget;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Incus6Cluster;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.SshBastion;
+import dev.pileus.trust.ClientCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Copies, refreshes and moves the container `web` from the real cluster `a` to `b`.
+@Timeout(500)
+class CopyCommandIT {
+    private static final ClusterOptions ONE = ClusterOptions.size(1);
+
+    @TempDir private Path home;
+    @TempDir private Path archives;
+    private String mac = "";
+
+    @Nested
+    @RealIncus
+    class FromIncus {
+        @Test
+        void copiesDirectly() throws Exception {
+            try (var a = IncusCluster.start(ONE);
+                    var b = IncusCluster.start(ClusterOptions.size(2))) {
+                prepare(a, b);
+                a.client("storage", "volume", "create", "default", "data");
+                a.client("storage", "volume", "attach", "default", "data", "web", "data", "/mnt");
+                assertThat(copy(4)).contains("will not be copied: data");
+                b.client("storage", "volume", "create", "default", "data", "--target=m2");
+                checkMarks();
+                checkRefresh(a, b);
+                assertThat(instance(b, "spare").location()).isEqualTo("m2");
+                checkFailedMoves(a, b);
+                a.client("config", "device", "remove", "web", "data");
+                checkMove(a, b);
+
+                a.launch("web", "m1");
+                b.killDaemon("m2");
+                assertThat(copy(4, "--name=late", "--member=m2")).contains("m2");
+                b.killDaemon("m1");
+                assertThat(copy(1, "--name=late")).contains("b cannot be opened");
+            }
+        }
+
+        @Test
+        void relaysBetweenSeparateNetworks() throws Exception {
+            try (var a = IncusCluster.start(ONE.inNamespaces());
+                    var b = IncusCluster.start(ONE.inNamespaces());
+                    var bastion = new SshBastion(a)) {
+                prepare(a, b, "--via=ssh://" + SshBastion.HOST);
+                assertThat(copy(1, "--mode=pull"))
+                        .contains("could not connect", "b:web does not exist")
+                        .doesNotContainPattern("secret=\\w");
+                assertThat(copy(0, "--name=spare"))
+                        .containsSubsequence(": Pull", ": Push", ": Relay");
+                assertThat(copy(0, "--name=spare", "--refresh")).contains(": Relay");
+
+                var data = slowDown(a);
+                assertThat(
+                                interrupted(
+                                        Kind.MOVE,
+                                        Mode.RELAY,
+                                        "· \\d\\S* M",
+                                        _ -> bastion.killTunnels()))
+                        .contains("started again", "b:web does not exist");
+                assertThat(
+                                interrupted(
+                                        Kind.MOVE,
+                                        Mode.RELAY,
+                                        "· \\d\\S* M",
+                                        cancel -> cancel.set(true)))
+                        .contains("You have stopped", "started again", "b:web does not exist");
+                assertThat(
+                                interrupted(
+                                        Kind.REFRESH,
+                                        Mode.RELAY,
+                                        "· \\d\\S* M",
+                                        cancel -> cancel.set(true)))
+                        .contains("partly overwritten");
+                a.client("storage", "unset", "default", "rsync.bwlimit");
+                copy(0, "--name=spare", "--refresh");
+                checkMove(a, b);
+                b.client("file", "pull", "web/big", home.resolve("arrived").toString());
+                assertThat(Files.mismatch(data, home.resolve("arrived"))).isEqualTo(-1);
+            }
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class FromIncus6 {
+        @Test
+        void copiesToIncus7() throws Exception {
+            try (var a = Incus6Cluster.start(ONE);
+                    var b = IncusCluster.start(ONE)) {
+                prepare(a, b);
+                checkRefresh(a, b);
+                checkMove(a, b);
+
+                a.launch(
+                        "web",
+                        "m1",
+                        "-c",
+                        "security.privileged=false",
+                        "-c",
+                        "security.idmap.isolated=true");
+                copy(0, "--move", "--acknowledge", "--name=mapped");
+                assertThat(
+                                b.client(
+                                                "exec", "mapped", "--", "busybox", "stat", "-c",
+                                                "%u", "/bin")
+                                        .strip())
+                        .isEqualTo("0");
+            }
+        }
+    }
+
+    @Nested
+    @RealPileus
+    class ToEngine {
+        @Test
+        void copiesFromAnEngineAndFromIncus() throws Exception {
+            try (var b = PileusCluster.start(ONE)) {
+                try (var a = PileusCluster.start(ONE)) {
+                    prepare(a, b);
+                    checkRefresh(a, b);
+                    checkMove(a, b);
+                }
+                b.client("delete", "--force", "web", "spare");
+                try (var a = IncusCluster.start(ONE)) {
+                    checkArchive(a, b);
+                }
+            }
+        }
+    }
+
+    @Nested
+    @RealLxd
+    class FromLxd {
+        @Test
+        void copiesToLxdAndOnToIncus() throws Exception {
+            try (var a = LxdCluster.start(ONE)) {
+                try (var b = LxdCluster.start(ONE)) {
+                    prepare(a, b);
+                    checkRefresh(a, b);
+                    checkMove(a, b);
+                }
+                try (var b = IncusCluster.start(ONE)) {
+                    checkArchive(a, b);
+                }
+            }
+        }
+    }
+
+    private void checkMarks() throws IOException {
+        assertThat(run(4, "copy", "web", "--connect=a", "--to=a", "--name=x"))
+                .contains("same cluster");
+        assertThat(copy(4, "--name=..")).contains("letters");
+        for (var name : List.of("a", "b")) {
+            ConnectionBook.in(home).mark(name, new ConnectionMark(Purpose.TEST, true));
+            assertThat(copy(4, "--production")).contains("read-only");
+            ConnectionBook.in(home).mark(name, new ConnectionMark(Purpose.PRODUCTION, false));
+            assertThat(copy(4)).contains("--production", "I mean " + name);
+            copy(0, "--dry-run");
+            ConnectionBook.in(home).mark(name, ConnectionMark.NONE);
+        }
+    }
+
+    private void checkRefresh(RealCluster a, RealCluster b) throws IOException {
+        b.client(
+                "project",
+                "create",
+                "dr",
+                "-c",
+                "features.profiles=false",
+                "-c",
+                "features.storage.volumes=false");
+        copy(0, "--target-project=dr");
+        assertThat(b.client("list", "--project=dr", "--format=csv")).contains("web,STOPPED");
+        assertThat(copy(0, "--name=spare", "--refresh"))
+                .contains(": Pull")
+                .doesNotContain(": Relay");
+        assertThat(instance(b, "spare").config()).doesNotContainValue(mac);
+        assertThat(copy(4, "--name=spare")).contains("already in use");
+
+        write(a, "the second");
+        a.client("config", "set", "web", "user.note=new");
+        snapshot(a, "web", "s2");
+        snapshot(b, "spare", "own");
+        assertThat(copy(0, "--name=spare", "--refresh", "--mode=push"))
+                .contains("does not have them: own.");
+        assertThat(content(b, "spare")).isEqualTo("the second");
+        assertThat(instance(b, "spare").config()).containsEntry("user.note", "new");
+        assertThat(b.client("query", "/1.0/instances/spare/snapshots"))
+                .contains("s1", "s2")
+                .doesNotContain("own");
+
+        b.client("start", "spare");
+        assertThat(copy(4, "--name=spare", "--refresh", "--acknowledge"))
+                .contains("must be stopped");
+        b.client("stop", "--force", "spare");
+        assertThat(copy(4, "--name=spare", "--refresh")).contains("has run since", "--acknowledge");
+        copy(0, "--name=spare", "--refresh", "--acknowledge", "--mode=relay");
+        assertThat(copy(0, "--name=spare", "--refresh", "--dry-run"))
+                .doesNotContain("has run since");
+    }
+
+    private void checkFailedMoves(RealCluster a, RealCluster b) throws Exception {
+        assertThat(
+                        interrupted(
+                                Kind.MOVE,
+                                Mode.AUTO,
+                                "Delete",
+                                _ -> {
+                                    a.client("start", "web");
+                                    a.client("stop", "--force", "web");
+                                }))
+                .contains("started or changed meanwhile", "started again", "b:web remains");
+        assertThat(instance(b, "web").isUp()).isFalse();
+        b.client("delete", "web");
+
+        slowDown(a);
+        for (var mode : List.of(Mode.PULL, Mode.PUSH)) {
+            assertThat(interrupted(Kind.MOVE, mode, "· web: ", cancel -> cancel.set(true)))
+                    .contains("You have stopped", "started again", "b:web does not exist");
+        }
+        a.client("storage", "unset", "default", "rsync.bwlimit");
+    }
+
+    private void checkArchive(RealCluster a, RealCluster b) throws IOException {
+        prepare(a, b);
+        assertThat(copy(4, "--refresh")).contains("same product");
+        assertThat(copy(0, "--name=spare")).contains(": Archive");
+        assertThat(instance(b, "spare").config()).doesNotContainValue(mac);
+        checkMove(a, b);
+        assertThat(archives).isEmptyDirectory();
+    }
+
+    private void checkMove(RealCluster a, RealCluster b) {
+        var content = content(a, "web");
+        assertThat(copy(4, "--move")).contains("--acknowledge");
+        assertThat(copy(0, "--move", "--acknowledge", "--pool=fast"))
+                .contains("Moved a:web to b:web.");
+        assertThat(a.client("list", "--format=csv")).isBlank();
+        assertThat(content(b, "web")).isEqualTo(content);
+        var moved = instance(b, "web");
+        assertThat(moved.isRunning()).isTrue();
+        assertThat(moved.config()).containsValue(mac);
+        assertThat(moved.expandedDevices().get("root")).containsEntry("pool", "fast");
+    }
+
+    private void prepare(RealCluster a, RealCluster b, String... routeToA) throws IOException {
+        connect("a", a, routeToA);
+        connect("b", b);
+        if (!b.client("storage", "list").contains("fast")) {
+            b.members()
+                    .forEach(one ->
+                            b.client("storage", "create", "fast", "dir", "--target", one.name()));
+            b.client("storage", "create", "fast", "dir");
+        }
+        a.launch("web", "m1");
+        mac = instance(a, "web").volatileKey("volatile.eth0.hwaddr");
+        assertThat(mac).isNotEmpty();
+        write(a, "first");
+        snapshot(a, "web", "s1");
+    }
+
+    private void connect(String name, RealCluster cluster, String... route) throws IOException {
+        var address = "https://" + cluster.member("m1").hostAndPort();
+        if (ConnectionBook.in(home).at(Endpoint.parse(address)).isEmpty()) {
+            run(
+                    0,
+                    Stream.concat(
+                                    Stream.of(
+                                            "maintain",
+                                            "versions",
+                                            "--connect",
+                                            address,
+                                            "--token",
+                                            cluster.issueTrustToken("cli")),
+                                    Stream.of(route))
+                            .toArray(String[]::new));
+            var book = ConnectionBook.in(home);
+            book.remove(name);
+            book.rename(book.at(Endpoint.parse(address)).orElseThrow().name(), name);
+            addNic(cluster);
+        }
+    }
+
+    private static void addNic(RealCluster cluster) {
+        var kind = "nictype=p2p";
+        if (cluster instanceof PileusCluster) {
+            var bridge = "copy" + cluster.member("m1").address().getPort();
+            cluster.client("network", "create", bridge, "ipv4.address=none", "ipv6.address=none");
+            kind = "network=" + bridge;
+        }
+        cluster.client("profile", "device", "add", "default", "eth0", "nic", kind);
+    }
+
+    /// Makes a transfer take a minute, and returns the file that it has added as `/big`.
+    private Path slowDown(RealCluster source) throws IOException {
+        var bytes = new byte[60 << 20];
+        new Random(1).nextBytes(bytes);
+        var file = Files.write(home.resolve("big"), bytes);
+        source.client("file", "push", file.toString(), "web/big");
+        source.client("storage", "set", "default", "rsync.bwlimit=1000");
+        return file;
+    }
+
+    /// Runs a transfer that must fail, and returns its outcome's text.
+    ///
+    /// @param fault runs at the first progress report that matches `moment`, and may cancel
+    private String interrupted(Kind kind, Mode mode, String moment, Consumer<AtomicBoolean> fault)
+            throws Exception {
+        var clock = Clock.systemUTC();
+        var messages = new Messages(Language.ENGLISH, clock);
+        var book = ConnectionBook.in(home);
+        var own = new OwnIdentity(home, new ClientCertificates(clock, new SecureRandom()), "test");
+        var connector =
+                new Connector(book, () -> new FoundRemotes(List.of(), List.of()), own, clock);
+        var a = TransferTarget.read(book.named("a").orElseThrow(), connector, book, clock);
+        var b = TransferTarget.read(book.named("b").orElseThrow(), connector, book, clock);
+        var happened = new AtomicBoolean();
+        var cancelled = new AtomicBoolean();
+        var progress =
+                new PlannedChange.Progress() {
+                    @Override
+                    public void tell(Phrase what, double share) {
+                        if (Pattern.compile(moment).matcher(messages.text(what)).find()
+                                && !happened.getAndSet(true)) {
+                            fault.accept(cancelled);
+                        }
+                    }
+
+                    @Override
+                    public void tell(Object row, PlanSheet.State state) {}
+
+                    @Override
+                    public boolean isStopped() {
+                        return cancelled.get();
+                    }
+                };
+        try (var source = a.opener().get()) {
+            var options =
+                    new TransferOptions(
+                            kind,
+                            mode,
+                            new ImportTarget(
+                                    "default", kind == Kind.MOVE ? "web" : "spare", "", ""),
+                            archives);
+            var plan =
+                    TransferRequest.read("a", source, new InstanceKey("default", "web"), b, options)
+                            .plan(a.image(), PlanningContext.of(""));
+            var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
+            var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
+            assertThat(happened.get() && !outcome.isDone()).as(text).isTrue();
+            assertThat(source.api().instances().get("default", "web").value().isRunning())
+                    .as(text)
+                    .isTrue();
+            return text;
+        }
+    }
+
+    private void write(RealCluster cluster, String text) throws IOException {
+        cluster.client(
+                "file",
+                "push",
+                Files.writeString(home.resolve("note"), text).toString(),
+                "web/note");
+    }
+
+    private static String content(RealCluster cluster, String name) {
+        return cluster.client("file", "pull", name + "/note", "-").strip();
+    }
+
+    private static void snapshot(RealCluster cluster, String instance, String name) {
+        cluster.client(
+                "query",
+                "--wait",
+                "-X",
+                "POST",
+                "-d",
+                "{\"name\":\"" + name + "\"}",
+                "/1.0/instances/" + instance + "/snapshots");
+    }
+
+    private static Instance instance(RealCluster cluster, String name) {
+        return Json.mapper()
+                .readValue(cluster.client("query", "/1.0/instances/" + name), Instance.class);
+    }
+
+    private String copy(int status, String... options) {
+        return run(
+                status,
+                Stream.concat(
+                                Stream.of(
+                                        "copy",
+                                        "web",
+                                        "--connect=a",
+                                        "--to=b",
+                                        "--yes",
+                                        "--temp-dir=" + archives),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private String run(int status, String... arguments) {
+        var result = InProcessCommand.in(home).run(arguments);
+        assertThat(result.status()).as("%s", result).isEqualTo(status);
+        return result.out() + result.err();
+    }
+}
