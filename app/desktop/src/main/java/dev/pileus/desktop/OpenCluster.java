@@ -15,6 +15,7 @@ import dev.pileus.desktop.clustersettings.ClusterSettingsView;
 import dev.pileus.desktop.config.ConfigTabs;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.copies.internal.CopyActions;
+import dev.pileus.desktop.copies.internal.TransferActions;
 import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.devices.internal.DeviceForms;
@@ -187,6 +188,8 @@ final class OpenCluster implements AutoCloseable {
                         services.time());
         new InstanceActions(context, catalogs).offer();
         new CopyActions(context, catalogs).offer();
+        new TransferActions(context, services.book(), services.connector(), services.time())
+                .offer();
         new IsoActions(context).offer();
         new InstanceTabs(context, inspector).offer();
         new DefinitionTabs(context, history).addTo(inspector);

@@ -1,0 +1,64 @@
+package dev.pileus.desktop.copies.internal;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferRequest;
+import dev.pileus.model.transfer.internal.TransferTarget;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/// The action that copies or moves an instance to the cluster of another saved connection.
+public final class TransferActions {
+    private final ClusterContext context;
+    private final ConnectionBook book;
+    private final TransferWorkflow.TargetReader reader;
+
+    public TransferActions(
+            ClusterContext context, ConnectionBook book, Connector connector, InstantSource time) {
+        this.context = context;
+        this.book = book;
+        this.reader = saved -> TransferTarget.read(saved, connector, book, time);
+    }
+
+    /// Registers the action until the connection ends.
+    public void offer() {
+        context.offer(
+                Action.of(
+                                "instance.transfer",
+                                Phrase.of("transfer.do"),
+                                MaterialDesignT.TRANSFER,
+                                Entity.Instance.class::isInstance,
+                                this::ask)
+                        .unless(_ ->
+                                Optional.of(Phrase.of("transfer.noCluster"))
+                                        .filter(_ -> others().isEmpty())));
+    }
+
+    private List<SavedConnection> others() {
+        return book.connections().stream()
+                .filter(one -> !one.name().equals(context.clusterName()))
+                .toList();
+    }
+
+    private void ask(Subject instance) {
+        context.<TransferRequest>ask(
+                done ->
+                        new TransferWorkflow(
+                                context,
+                                new InstanceKey(instance.project(), instance.name()),
+                                others(),
+                                reader,
+                                done),
+                (request, edit) -> context.plans().propose(Proposal.of(request).retriedBy(edit)));
+    }
+}

@@ -1,0 +1,235 @@
+package dev.pileus.desktop.copies.internal;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.TransferOptions;
+import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferOptions.Mode;
+import dev.pileus.model.transfer.internal.TransferRequest;
+import dev.pileus.model.transfer.internal.TransferTarget;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+
+/// The wizard that asks for the other cluster, and then for the instance's place in it.
+final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
+    private static final Phrase CLUSTER = Phrase.of("transfer.form.cluster");
+    private static final Phrase PLACE = Phrase.of("transfer.form.place");
+
+    private final ClusterContext context;
+    private final InstanceKey original;
+    private final List<SavedConnection> clusters;
+    private final TargetReader reader;
+    private final Consumer<TransferRequest> finished;
+    private final StringProperty cluster = new SimpleStringProperty("");
+    private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.COPY);
+    private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.AUTO);
+    private final StringProperty name = new SimpleStringProperty("");
+    private final StringProperty project = new SimpleStringProperty("");
+    private final StringProperty pool = new SimpleStringProperty("");
+    private final StringProperty member = new SimpleStringProperty("");
+    private final StringProperty folder =
+            new SimpleStringProperty(TransferOptions.defaultFolder().toString());
+
+    /// A page; the second has the target's state.
+    record Page(Optional<ClusterImage> target) {}
+
+    /// Reads the cluster of a connection; blocks.
+    interface TargetReader {
+        TransferTarget read(SavedConnection saved) throws InterruptedException;
+    }
+
+    TransferWorkflow(
+            ClusterContext context,
+            InstanceKey original,
+            List<SavedConnection> clusters,
+            TargetReader reader,
+            Consumer<TransferRequest> finished) {
+        super(context.tasks(), new Page(Optional.empty()));
+        this.context = context;
+        this.original = original;
+        this.clusters = List.copyOf(clusters);
+        this.reader = reader;
+        this.finished = finished;
+        cluster.set(clusters.getFirst().name());
+        name.set(original.name());
+        project.set(original.project());
+        watch(List.of(cluster, kind, mode, name, project, pool, member, folder));
+    }
+
+    @Override
+    public Phrase title() {
+        return Phrase.of("transfer.form", original.title());
+    }
+
+    @Override
+    protected List<Phrase> steps() {
+        return List.of(CLUSTER, PLACE);
+    }
+
+    @Override
+    protected Phrase step(Page page) {
+        return page.target().isEmpty() ? CLUSTER : PLACE;
+    }
+
+    @Override
+    protected Node open(Page page, Messages messages, Lifetime shown) {
+        var form = new Form(messages, shown);
+        page.target().ifPresentOrElse(target -> fillPlace(form, target), () -> fillCluster(form));
+        return form.node();
+    }
+
+    private void fillCluster(Form form) {
+        form.section(CLUSTER)
+                .select(
+                        "transfer-cluster",
+                        cluster,
+                        clusters.stream().map(SavedConnection::name).toList())
+                .section(Phrase.of("plan.action"))
+                .options(kind, Stream.of(Kind.values()).map(TransferWorkflow::option).toList());
+    }
+
+    private static Form.Option<Kind> option(Kind kind) {
+        var key = "transfer." + kind.id();
+        return new Form.Option<>(
+                kind,
+                "transfer-" + kind.id(),
+                Phrase.of(key + ".run"),
+                Phrase.of(key + ".subtitle"));
+    }
+
+    private void fillPlace(Form form, ClusterImage target) {
+        form.section(Phrase.of("instances.name"))
+                .text("transfer-name", name, Phrase.verbatim(original.name()))
+                .section(Phrase.of("transfer.form.project"))
+                .select("transfer-project", project, target.definitions().projectNames())
+                .section(Phrase.of("transfer.form.pool"))
+                .select(
+                        "transfer-pool",
+                        pool,
+                        orAutomatic(ImportPlan.pools(target, false)),
+                        Mode.AUTO.title());
+        if (!members(target).isEmpty()) {
+            form.section(Phrase.of("instances.target"))
+                    .select(
+                            "transfer-member",
+                            member,
+                            orAutomatic(members(target)),
+                            Mode.AUTO.title());
+        }
+        var modes =
+                form.part()
+                        .choice(
+                                mode,
+                                Stream.of(Mode.values())
+                                        .map(one -> choice(form.part(), one))
+                                        .toList());
+        form.section(Phrase.of("transfer.form.mode")).add(modes.node());
+    }
+
+    private Form.Choice<Mode> choice(Form content, Mode one) {
+        content.note(Phrase.of("transfer.mode." + one.id() + ".hint"));
+        if (one == Mode.ARCHIVE) {
+            content.section(Phrase.of("transfer.form.folder"))
+                    .code("transfer-folder", folder, Phrase.verbatim(""));
+        }
+        return new Form.Choice<>(one, "transfer-" + one.id(), one.title(), content);
+    }
+
+    private static List<String> members(ClusterImage target) {
+        return target.members().size() > 1 ? ImportPlan.members(target) : List.of();
+    }
+
+    private static List<String> orAutomatic(List<String> names) {
+        return Stream.concat(Stream.of(""), names.stream()).toList();
+    }
+
+    @Override
+    protected Optional<Phrase> nextTitle(Page page) {
+        return Optional.of(
+                Phrase.of(page.target().isEmpty() ? "transfer.form.next" : "wizard.plan"));
+    }
+
+    @Override
+    protected boolean isComplete(Page page) {
+        return page.target().isEmpty()
+                || (!name.get().isBlank()
+                        && !project.get().isEmpty()
+                        && TypedPath.parse(folder.get()).isPresent());
+    }
+
+    @Override
+    protected void advance(Page page) {
+        var saved =
+                clusters.stream()
+                        .filter(one -> one.name().equals(cluster.get()))
+                        .findFirst()
+                        .orElseThrow();
+        var waiting = Phrase.of("transfer.form.reading", saved.name());
+        if (page.target().isEmpty()) {
+            await(waiting, () -> reader.read(saved).image(), this::showPlace);
+            return;
+        }
+        var source = context.clusterName();
+        var options =
+                new TransferOptions(
+                        kind.get(),
+                        mode.get(),
+                        new ImportTarget(
+                                project.get(), name.get().strip(), pool.get(), member.get()),
+                        TypedPath.parse(folder.get()).orElseThrow());
+        // Reads the target again: the user may have created there what an earlier plan missed.
+        await(
+                waiting,
+                () ->
+                        TransferRequest.read(
+                                source,
+                                context.connection(),
+                                original,
+                                reader.read(saved),
+                                options),
+                request -> {
+                    stop();
+                    finished.accept(request);
+                });
+    }
+
+    private void showPlace(ClusterImage target) {
+        clearUnlessIn(project, target.definitions().projectNames());
+        clearUnlessIn(pool, ImportPlan.pools(target, false));
+        clearUnlessIn(member, members(target));
+        show(new Page(Optional.of(target)));
+    }
+
+    private static void clearUnlessIn(StringProperty chosen, List<String> offered) {
+        if (!offered.contains(chosen.get())) {
+            chosen.set("");
+        }
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return new WizardError(
+                Phrase.of("transfer.form.unread"),
+                ErrorTexts.of(failure),
+                Phrase.of("transfer.form.unread.advice"));
+    }
+}
