@@ -103,6 +103,37 @@ config device add web host disk source=/usr/share path=/host
         }
     }
 
+    @Test
+    @RealIncus
+    void backsUpAStandaloneServer() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            cluster.startNewcomer("solo");
+"""
+storage create local dir
+storage volume create local data
+init --empty web --storage local
+storage volume attach local data web /data
+"""
+                    .lines()
+                    .forEach(line -> cluster.clientAt("solo", line.split(" ", -1)));
+            var backups = new BackupFixture(cluster, home);
+
+            var result =
+                    backups.pileus(
+                            "backup",
+                            "run",
+                            "--connect=unix:" + cluster.socket("solo"),
+                            "--to=" + backups.folder(),
+                            "--compression=zstd",
+                            "web");
+
+            assertThat(result.status()).as(result.toString()).isZero();
+            assertThat(backups.latest().items())
+                    .extracting(BackupItem::label)
+                    .containsExactly("default/web", "default/local/data");
+        }
+    }
+
     private void backsUp(RealCluster cluster) throws IOException {
         var backups = new BackupFixture(cluster, home);
         var note = Files.writeString(home.resolve("note"), "kept");

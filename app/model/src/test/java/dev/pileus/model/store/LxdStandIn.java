@@ -32,7 +32,7 @@ import mockwebserver3.RecordedRequest;
 /// the servers that the tests can run. It has the projects `default`, `blue` (with its own images,
 /// profiles and volumes) and `green` (with nothing of its own), and one entity of each kind in each
 /// project that can own one.
-final class LxdStandIn implements AutoCloseable {
+public final class LxdStandIn implements AutoCloseable {
     private static final ClientIdentity IDENTITY =
             new ClientCertificates(InstantSource.system(), new SecureRandom()).create("lxd");
     private static final String VOLUMES = "storage-pools/local/volumes/custom";
@@ -55,7 +55,7 @@ final class LxdStandIn implements AutoCloseable {
                     "features.storage.volumes",
                     "1");
 
-    enum Release {
+    public enum Release {
         LXD_5_21,
         LXD_6_9
     }
@@ -67,7 +67,7 @@ final class LxdStandIn implements AutoCloseable {
     private volatile List<String> allowed = List.of("default", "blue", "green");
     private volatile boolean restricted;
 
-    LxdStandIn(Release release) throws IOException, GeneralSecurityException {
+    public LxdStandIn(Release release) throws IOException, GeneralSecurityException {
         this.release = release;
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
@@ -98,11 +98,11 @@ final class LxdStandIn implements AutoCloseable {
     }
 
     /// Sets the metadata that a path answers with.
-    void answer(String path, Object metadata) {
+    public void answer(String path, Object metadata) {
         fixed.put(path, sync(metadata));
     }
 
-    void fail(String path, int status, String text) {
+    public void fail(String path, int status, String text) {
         fixed.put(path, error(status, text));
     }
 
@@ -110,7 +110,7 @@ final class LxdStandIn implements AutoCloseable {
         return requests.stream().filter(path::equals).count();
     }
 
-    ServerClient client() {
+    public ServerClient client() {
         var endpoint = Endpoint.parse("https://127.0.0.1:" + server.getPort());
         return ServerClient.open(
                 ClientSettings.https(

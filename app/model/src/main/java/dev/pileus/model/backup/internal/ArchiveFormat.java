@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 
-/// The file formats of exports, each with a test for its proper end. Incus and LXD report success
-/// for an export whose last write has failed on a full disk, and end a failed direct export like a
+/// The file formats of exports, each with a test for its proper end. LXD 5.0 reports success for an
+/// export whose last write has failed on a full disk, and Incus ends a failed direct export like a
 /// complete one.
 public enum ArchiveFormat {
     GZIP(".tar.gz"),
