@@ -112,7 +112,7 @@ config device add web host disk source=/usr/share path=/host
 storage create local dir
 storage volume create local data
 init --empty web --storage local
-storage volume attach local data web /data
+storage volume attach local data web data /data
 """
                     .lines()
                     .forEach(line -> cluster.clientAt("solo", line.split(" ", -1)));
@@ -141,7 +141,7 @@ storage volume attach local data web /data
 project create shop -c features.images=false -c features.profiles=false -c features.storage.volumes=false
 project create lab
 storage volume create default data --target m1
-storage volume create default data --target m2
+storage volume create default data user.mark=second --target m2
 storage volume create default Data --target m1
 storage volume create default aux --target m1 --project lab
 launch busybox web --target m1
@@ -155,7 +155,7 @@ config device add db data disk pool=default source=data path=/data --project sho
                 .forEach(backups::client);
 
         assertThat(backups.run("--dry-run").out()).contains("shop/db", "will not be stopped");
-        assertThat(backups.run("wbe").err()).contains("No instance or custom volume named wbe");
+        assertThat(backups.run("wbe").err()).contains("custom volume was found for: wbe");
         assertThat(backups.run("--project=sohp").status()).isEqualTo(4);
         assertThat(backups.folder()).doesNotExist();
 
@@ -167,6 +167,12 @@ config device add db data disk pool=default source=data path=/data --project sho
         }
         assertThat(backups.client("query /1.0/instances/db/backups?project=shop"))
                 .doesNotContain("backups");
+        assertThat(BackupFixture.omissions(backups.latest()))
+                .containsExactlyInAnyOrder(
+                        "shared_volume default/default/Data@m1",
+                        "shared_volume default/default/data@m1");
+        assertThat(backups.incomplete(backups.run("web", "gone")))
+                .containsExactly("unmatched gone");
         namesAPartialView(backups);
         namesALostMember(backups);
     }
@@ -206,6 +212,14 @@ config device add db data disk pool=default source=data path=/data --project sho
                                 .output()
                                 .lines())
                 .hasSize(8);
+
+        assertThat(backup.items())
+                .filteredOn(item ->
+                        Command.of("tar", "-xOf", backup.file(item).toString(), "backup/index.yaml")
+                                .output()
+                                .contains("user.mark: second"))
+                .extracting(BackupItem::label)
+                .containsExactly("default/default/data@m2");
 
         backups.client("delete -f web");
         backups.client("import " + backup.file(backup.items().getFirst()));

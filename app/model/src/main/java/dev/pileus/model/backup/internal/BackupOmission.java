@@ -30,6 +30,8 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         FAILED(true),
         CANCELLED(true),
         APPEARED(true),
+        UNMATCHED(true),
+        SHARED_VOLUME(false),
         HOST_DISK(false),
         BUCKET(false),
         ISO(false),

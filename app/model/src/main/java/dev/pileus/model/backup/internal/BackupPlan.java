@@ -69,9 +69,7 @@ public final class BackupPlan implements PlannedChange {
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
         var obstacles =
-                Stream.concat(
-                                folderFault(settings.folder()).stream(),
-                                survey.inventory().unmatched().stream())
+                Stream.concat(folderFault(settings.folder()).stream(), survey.obstacles().stream())
                         .toList();
         var preview =
                 new BackupPreview(
@@ -195,7 +193,7 @@ public final class BackupPlan implements PlannedChange {
                 started.isAfter(preparedAt.plus(STALE))
                         ? BackupSurvey.read(api, settings().scope())
                         : preview.survey();
-        refuse(survey.inventory().unmatched());
+        refuse(survey.obstacles());
         var source = survey.source(preview.cluster());
         var staged = new StagedExports(folder, api, source.certificate(), time);
         staged.clearAll();

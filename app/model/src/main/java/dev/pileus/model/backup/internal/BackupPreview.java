@@ -25,7 +25,8 @@ record BackupPreview(
 
     List<Remark> verdicts() {
         var incomplete =
-                Stream.of(Remark.danger("backup.plan.incomplete")).filter(_ -> isIncomplete());
+                Stream.of(Remark.danger("backup.plan.incomplete"))
+                        .filter(_ -> isIncomplete() && obstacles.isEmpty());
         return Stream.concat(incomplete, room.remarks().stream()).toList();
     }
 
@@ -55,7 +56,7 @@ record BackupPreview(
                 survey.candidates().stream().map(one -> row(one, messages)).toList(),
                 survey.candidates().isEmpty() ? messages.text("backup.plan.nothing") : "",
                 "",
-                Stream.concat(obstacles.stream(), cautions().stream()).toList(),
+                Stream.concat(obstacles.stream(), cautions().stream()).distinct().toList(),
                 "",
                 new PlanSheet.Approval(
                         messages.text("backup.plan.run"), obstacles.isEmpty(), false, ""));

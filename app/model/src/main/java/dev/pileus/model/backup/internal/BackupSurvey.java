@@ -10,6 +10,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupOmission.Reason;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.internal.IdentityView;
+import dev.pileus.model.text.Remark;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,10 @@ record BackupSurvey(
                             reason -> reads.omit(reason, one.label(), ""),
                             () -> candidates.add(one));
         }
+        inventory.unmatched().forEach(name -> reads.omit(Reason.UNMATCHED, name, ""));
+        inventory
+                .unusedSharedVolumes()
+                .forEach(one -> reads.omit(Reason.SHARED_VOLUME, one.label(), ""));
         omitHostDisks(inventory, reads);
         if (Capabilities.of(server).hasBuckets() && scope.names().isEmpty()) {
             omitBuckets(api, inventory, reads);
@@ -171,6 +176,14 @@ record BackupSurvey(
     /// uncompressed export whose client has gone.
     boolean streams(ArchiveFormat format) {
         return format == ArchiveFormat.GZIP && Capabilities.of(server).streamsExports();
+    }
+
+    /// Refuses a scope of which nothing was found. If only a part is gone, a scheduled run must
+    /// still back up the rest.
+    List<Remark> obstacles() {
+        return candidates.isEmpty() && !inventory.unmatched().isEmpty()
+                ? BackupOmission.remarks(omissions)
+                : List.of();
     }
 
     BackupManifest.Source source(String name) {

@@ -6,7 +6,6 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,8 +100,21 @@ record ScopeContents(
         return selected;
     }
 
-    /// Returns an obstacle for each project and name of the scope that matches nothing.
-    List<Remark> unmatched() {
+    /// Returns the volumes that the scope's projects share with the default project, and do not
+    /// use.
+    List<BackupCandidate> unusedSharedVolumes() {
+        if (!scope.names().isEmpty()) {
+            return List.of();
+        }
+        var attached = attachments().keySet();
+        return volumes.stream()
+                .filter(one ->
+                        !scope.includesProject(one.project()) && !attached.contains(one.label()))
+                .toList();
+    }
+
+    /// Returns the projects and names of the scope that match nothing.
+    List<String> unmatched() {
         var known = projects.stream().map(Project::name).toList();
         var names =
                 Stream.concat(
@@ -110,12 +122,8 @@ record ScopeContents(
                                 volumes.stream().map(BackupCandidate::name))
                         .collect(Collectors.toSet());
         return Stream.concat(
-                        scope.projects().stream()
-                                .filter(one -> !known.contains(one))
-                                .map(one -> Remark.danger("backup.noProject", one)),
-                        scope.names().stream()
-                                .filter(one -> !names.contains(one))
-                                .map(one -> Remark.danger("backup.noName", one)))
+                        scope.projects().stream().filter(one -> !known.contains(one)),
+                        scope.names().stream().filter(one -> !names.contains(one)))
                 .toList();
     }
 
