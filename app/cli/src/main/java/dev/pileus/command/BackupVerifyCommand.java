@@ -44,7 +44,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
         return 0;
     }
 
-    private static boolean verify(StoredBackup backup, Invocation invocation) {
+    private boolean verify(StoredBackup backup, Invocation invocation) {
         var line = new ProgressLine(invocation);
         double total = backup.manifest().map(BackupManifest::bytes).orElse(0L);
         var activity = Phrase.of("backup.verify.progress", backup.id());
@@ -52,13 +52,15 @@ final class BackupVerifyCommand extends ConsoleCommand {
         line.clear();
         problems.forEach(problem ->
                 invocation.println(backup.id() + ": " + invocation.messages().text(problem)));
-        if (problems.isEmpty()) {
-            invocation.println(Phrase.of("backup.verify.intact", backup.id()));
-            if (!backup.isComplete()) {
-                PlanText.remarks(backup.remarks(), invocation.messages())
-                        .forEach(invocation::println);
-            }
+        if (!problems.isEmpty()) {
+            return false;
         }
-        return problems.isEmpty() && backup.isComplete();
+        invocation.println(Phrase.of("backup.verify.intact", backup.id()));
+        // Reads the state again, since the verification may have cleared a mark of damage.
+        var current = new BackupFolder(from).read(String.valueOf(backup.directory().getFileName()));
+        if (!current.isComplete()) {
+            PlanText.remarks(current.remarks(), invocation.messages()).forEach(invocation::println);
+        }
+        return current.isComplete();
     }
 }
