@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
@@ -51,13 +52,16 @@ class BackupJourneyIT {
             backsUpAndVerifies(window);
             restoresADeletedInstance(window, cluster);
             prunes(window);
+            plansAVolumeAndAProject(window);
+            cancels(window, cluster);
             namesAnIncompleteBackup(window, cluster);
             turnsOff(window);
         }
         try (var empty = IncusCluster.start(ClusterOptions.size(1));
                 var window = open(empty, "osaka")) {
             new SampleBackups(folder).openIn(window);
-            SampleBackups.openRow(window, 1);
+            var states = new BackupFolder(folder).list().stream().map(StoredBackup::state).toList();
+            SampleBackups.openRow(window, states.indexOf(StoredBackup.State.COMPLETE));
             window.click("#backup-restore");
             window.click("#wizard-next");
             window.awaitClickable("#restore-member-m2");
@@ -100,7 +104,7 @@ class BackupJourneyIT {
         window.click("#backup-verify");
         window.awaitNotice("All files in the backup");
         window.dismissNotices();
-        window.awaitSaid("3 archives (everything)");
+        window.awaitSaid("Scope: everything · 3 archives");
         inspect(window, "contents");
         // The guide shows the light theme in both languages.
         Desktop.act(() -> window.console().shell().speak(Language.JAPANESE));
@@ -115,6 +119,7 @@ class BackupJourneyIT {
         awaitInstances(window, 1);
         window.type("#backup-filter", "web");
         window.click("#backup-items-link");
+        window.click("#restore-start");
         inspect(window, "restore");
         window.click("#wizard-next");
         window.choose("#restore-member-m1", "m2");
@@ -123,7 +128,7 @@ class BackupJourneyIT {
         inspect(window, "restore-plan");
         runPlan(window, "Restored 1 archive");
         awaitInstances(window, 2);
-        cluster.client("start", "web");
+
         assertThat(cluster.client("list", "web", "-f", "csv", "-c", "sL,user.note"))
                 .isEqualTo("RUNNING,m2,kept");
         window.click("#backup-back");
@@ -147,7 +152,41 @@ class BackupJourneyIT {
         inspect(window, "prune");
         assertThat(new BackupFolder(folder).list()).hasSize(4);
         runPlan(window, "Deleted");
-        assertThat(new BackupFolder(folder).list()).hasSizeBetween(2, 3);
+        assertThat(new BackupFolder(folder).list()).hasSize(2);
+    }
+
+    private static void plansAVolumeAndAProject(LiveConsole window) {
+        for (var subject :
+                List.of(
+                        new Entity.Volume("default", "default", "uploads", "m1"),
+                        new Entity.Project("default"))) {
+            window.act("backups.do.selected", subject);
+            window.click("#wizard-next");
+            window.awaitSaid("uploads@m1");
+            assertThat(window.says("default/db")).isEqualTo(subject instanceof Entity.Project);
+            Desktop.act(window.console().shell()::closeDialog);
+        }
+    }
+
+    private void cancels(LiveConsole window, IncusCluster cluster) throws IOException {
+        var shell = window.console().shell();
+        Desktop.act(() -> shell.activityOpen().set(true));
+        window.click("#search");
+        window.type("#search", "back up now");
+        window.click("#search-hits .list-cell");
+        window.awaitClickable("#plan-run");
+        try (var _ = cluster.pause("m2")) {
+            window.click("#plan-run");
+            window.photograph("backups-running");
+            Desktop.act(() -> shell.unfinished().beforeClosing(() -> {}));
+            window.click("#unfinished-stay");
+            window.click("#cancel-work");
+        }
+        window.awaitShown(
+                "the outcome",
+                () -> window.notices().stream().anyMatch(text -> text.contains("backup")));
+        assertThat(new BackupFolder(folder).list()).filteredOn(StoredBackup::isComplete).hasSize(2);
+        Desktop.act(() -> shell.activityOpen().set(false));
     }
 
     private static void namesAnIncompleteBackup(LiveConsole window, RealCluster cluster) {
@@ -157,7 +196,7 @@ class BackupJourneyIT {
         window.run("backups.do.run");
         window.awaitSaid("The backup will be incomplete.");
         runPlan(window, "is incomplete");
-        window.awaitSaid("Incomplete");
+        window.awaitSaid("Cannot reach m2. Not exported");
         inspect(window, "list");
         SampleBackups.openRow(window, 0);
         window.awaitSaid("default/db");

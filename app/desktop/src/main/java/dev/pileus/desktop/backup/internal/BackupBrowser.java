@@ -6,6 +6,7 @@ import dev.pileus.model.backup.internal.BackupDefinitions;
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupSummary;
 import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backupjob.internal.BackupWatch;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
@@ -72,6 +73,12 @@ final class BackupBrowser {
     /// Remembers the result of a verification; no problems clear an earlier one.
     void verified(StoredBackup backup, List<Phrase> problems) {
         damage.put(backup.directory(), problems);
+        refresh();
+    }
+
+    /// Reads the folder again, and also the status that Health and plans use.
+    void refresh() {
+        BackupWatch.refreshAll();
         read();
     }
 

@@ -141,7 +141,7 @@ final class BackupListPage {
                 4,
                 folder,
                 own,
-                Widgets.link("backups-again", messages.text("backups.again"), browser::read),
+                Widgets.link("backups-again", messages.text("backups.again"), browser::refresh),
                 button("backups-folder", "backups.do.folder", "link"),
                 button("backups-prune", "backups.do.prune", "link"));
     }

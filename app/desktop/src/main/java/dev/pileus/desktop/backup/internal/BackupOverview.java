@@ -11,6 +11,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
@@ -33,6 +34,9 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                                                 new Phrase.FullMoment(run.startedAt()),
                                                 run.reason())));
         var fault = status.fault().map(reason -> new Remark(Tone.DANGER, reason));
+        var replaced =
+                Optional.of(Remark.caution("backupjob.health.replaced"))
+                        .filter(_ -> status.replaced());
         return new BackupOverview(
                 status.setup()
                         .map(setup ->
@@ -41,7 +45,7 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                                         schedule(status, setup),
                                         retention(setup)))
                         .orElse(List.of()),
-                Stream.concat(fault.stream(), failure.stream()).toList());
+                Stream.of(fault, replaced, failure).flatMap(Optional::stream).toList());
     }
 
     private static Card last(BackupStatus status, Instant now) {

@@ -11,6 +11,7 @@ import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.backupjob.internal.BackupSchedule;
 import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.backupjob.internal.ScheduleInstructions;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -68,7 +69,11 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
         super(context.tasks(), new Page.Target());
         this.job = job;
         this.saved = saved;
-        exists = current.isPresent();
+        exists =
+                current.isPresent()
+                        || BackupStatus.of(context.image())
+                                .filter(BackupStatus::replaced)
+                                .isPresent();
         folder = new FolderInput(suggestedFolder);
         scope =
                 new ScopeInputs(

@@ -14,6 +14,7 @@ import dev.pileus.model.restore.internal.RestoreSelection;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -74,6 +75,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
         projects = backup.items().stream().map(BackupItem::project).distinct().sorted().toList();
         project.set(
                 item.map(BackupItem::project).or(() -> projects.stream().findFirst()).orElse(""));
+        item.map(BackupItem::name).ifPresent(name::set);
         extent.set(item.isPresent() ? Extent.ITEM : Extent.EVERYTHING);
         watch(List.of(extent, project, name, starts));
     }
@@ -104,38 +106,43 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     }
 
     private void fillSelection(Form form) {
-        var one = form.part();
-        item.ifPresentOrElse(
-                chosen ->
-                        one.section(Phrase.of("backups.restore.name", chosen.label()))
-                                .text("restore-name", name, Phrase.verbatim(chosen.name()))
-                                .note(Phrase.of("backups.restore.name.note")),
-                () -> one.note(Phrase.of("backups.restore.item.note")));
+        var choices = new ArrayList<Form.Choice<Extent>>();
+        var all = form.part().note(Phrase.of("backups.restore.all.note"));
+        choices.add(
+                new Form.Choice<>(
+                        Extent.EVERYTHING, "restore-all", Phrase.of("backups.scope.all"), all));
+        var some =
+                form.part()
+                        .section(Phrase.of("definitions.project"))
+                        .select("restore-project", project, projects);
+        choices.add(
+                new Form.Choice<>(
+                        Extent.PROJECT,
+                        "restore-some",
+                        Phrase.of("backups.restore.project"),
+                        some));
+        if (item.isPresent()) {
+            var one =
+                    form.part()
+                            .section(Phrase.of("backups.restore.name", item.get().label()))
+                            .text("restore-name", name, Phrase.verbatim(item.get().name()))
+                            .note(Phrase.of("backups.restore.name.note"));
+            if (item.get().kind() == BackupItem.Kind.INSTANCE) {
+                one.tick("restore-start", Phrase.of("backups.restore.start.one"), starts);
+            }
+            choices.add(
+                    new Form.Choice<>(
+                            Extent.ITEM, "restore-item", Phrase.of("backups.restore.item"), one));
+        } else {
+            all.note(Phrase.of("backups.restore.item.note"));
+        }
         form.explanation(
                         Phrase.of(
                                 "backups.restore.detail",
                                 new Phrase.FullMoment(backup.startedAt())))
-                .choice(
-                        extent,
-                        List.of(
-                                new Form.Choice<>(
-                                        Extent.EVERYTHING,
-                                        "restore-all",
-                                        Phrase.of("backups.scope.all"),
-                                        form.part().note(Phrase.of("backups.restore.all.note"))),
-                                new Form.Choice<>(
-                                        Extent.PROJECT,
-                                        "restore-of-project",
-                                        Phrase.of("backups.restore.project"),
-                                        form.part()
-                                                .section(Phrase.of("definitions.project"))
-                                                .select("restore-project", project, projects)),
-                                new Form.Choice<>(
-                                        Extent.ITEM,
-                                        "restore-item",
-                                        Phrase.of("backups.restore.item"),
-                                        one)))
-                .tick("restore-start", Phrase.of("backups.restore.start"), starts);
+                .choice(extent, choices);
+        all.tick("restore-start", Phrase.of("backups.restore.start"), starts);
+        some.tick("restore-start", Phrase.of("backups.restore.start"), starts);
     }
 
     private Optional<RestoreSelection> selection() {
@@ -177,13 +184,18 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
             case Page.What _ ->
                     plan(planner -> new Page.Where(planner.choices(selection)), this::show);
             case Page.Where(var choices) -> {
-                var newName = extent.get() == Extent.ITEM ? name.get().strip() : "";
                 var request =
                         new RestoreRequest(
-                                selection, mapping.changes(choices), newName, starts.get());
+                                selection, mapping.changes(choices), newName(), starts.get());
                 plan(planner -> planner.request(request), finished);
             }
         }
+    }
+
+    /// Returns the name of a single item; empty if it keeps its own.
+    private String newName() {
+        var typed = name.get().strip();
+        return extent.get() == Extent.ITEM && !typed.equals(item.orElseThrow().name()) ? typed : "";
     }
 
     /// Reads the cluster anew for each step, since a failed restore returns to the last page.
