@@ -177,6 +177,7 @@ class BackupJourneyIT {
         window.awaitClickable("#plan-run");
         try (var _ = cluster.pause("m2")) {
             window.click("#plan-run");
+            assertThat(window.shows("#search-hits")).isFalse();
             window.photograph("backups-running");
             Desktop.act(() -> shell.unfinished().beforeClosing(() -> {}));
             window.click("#unfinished-stay");

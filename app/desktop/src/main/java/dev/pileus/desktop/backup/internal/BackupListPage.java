@@ -26,7 +26,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /// Draws the state of a cluster's backups and the list of a folder, or an invitation to begin.
@@ -63,7 +63,7 @@ final class BackupListPage {
         invitation = invitation();
         list = new VBox(8, folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
-        root = new VBox(14, heading(), status, invitation, list);
+        root = new VBox(14, heading(), status, invitation);
         shown.follow(
                 context.cluster()
                         .image()
@@ -82,8 +82,12 @@ final class BackupListPage {
 
     /// Shows a state of the folder, and returns the page.
     Node show(Shown now) {
-        Widgets.show(invitation, now instanceof Shown.NoFolder);
-        Widgets.show(list, !invitation.isVisible());
+        // Replaces the body, since a hidden one would still be the keyboard's home.
+        var body = now instanceof Shown.NoFolder ? invitation : list;
+        if (!root.getChildren().contains(body)) {
+            root.getChildren().removeLast();
+            root.getChildren().add(body);
+        }
         showFolder();
         table.show(now instanceof Shown.Listed(var backups) ? backups : List.of());
         table.node()
@@ -163,7 +167,7 @@ final class BackupListPage {
                         notice("backups.invite", Phrase.of("backups.invite.detail")),
                         "backup-card",
                         "backup-invitation");
-        box.getChildren().addFirst(Icons.of(MaterialDesignB.BACKUP_RESTORE));
+        box.getChildren().addFirst(Icons.of(MaterialDesignA.ARCHIVE_OUTLINE));
         var setup = button("backups-begin", "backups.do.setup", "accent", "keyboard-home");
         VBox.setMargin(setup, new Insets(8, 0, 20, 0));
         box.getChildren()
