@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /// Registers the actions on backups, and opens their forms and plans.
 ///
@@ -44,7 +44,7 @@ record BackupActions(
                 Action.of(
                                 "backups.do.selected",
                                 Phrase.of("backups.do.selected"),
-                                MaterialDesignB.BACKUP_RESTORE,
+                                MaterialDesignA.ARCHIVE_OUTLINE,
                                 subject ->
                                         context.image().capabilities().storesBackups()
                                                 && scope(subject).isPresent(),
@@ -68,7 +68,7 @@ record BackupActions(
         return Action.of(
                         key,
                         Phrase.of(key),
-                        MaterialDesignB.BACKUP_RESTORE,
+                        MaterialDesignA.ARCHIVE_OUTLINE,
                         subject -> subject instanceof Entity.Console && applies.getAsBoolean(),
                         _ -> {
                             context.shell().views().show(View.Place.BACKUPS);

@@ -20,7 +20,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /// Registers the Backups view and its actions. The view shows the list of a folder, or one backup.
 public final class BackupsView {
@@ -51,7 +51,7 @@ public final class BackupsView {
         var view =
                 new View(
                         View.Place.BACKUPS,
-                        MaterialDesignB.BACKUP_RESTORE,
+                        MaterialDesignA.ARCHIVE_OUTLINE,
                         Phrase.of("backups.title"),
                         new SimpleObjectProperty<>(CountBadge.NONE),
                         this::open);
