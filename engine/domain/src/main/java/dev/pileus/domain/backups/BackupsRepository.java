@@ -21,21 +21,21 @@ final class BackupsRepository {
     private BackupsRepository() {}
 
     /// Returns the backups of an instance or volume, oldest first.
-    static List<StoredBackup> of(Reader reader, BackupOwner owner) {
+    static List<BackupRecord> of(Reader reader, BackupOwner owner) {
         return select(reader, column(owner) + " = ?", owner.id());
     }
 
     /// Returns the backups that a member stores and that still belong to an instance or volume.
-    static List<StoredBackup> on(Reader reader, long member) {
+    static List<BackupRecord> on(Reader reader, long member) {
         return select(reader, OWNED + " AND node_id = ?", member);
     }
 
     /// Returns the backups whose files a member is to delete.
-    static List<StoredBackup> discarded(Reader reader, long member) {
+    static List<BackupRecord> discarded(Reader reader, long member) {
         return select(reader, "NOT " + OWNED + " AND node_id = ?", member);
     }
 
-    private static List<StoredBackup> select(Reader reader, String where, long argument) {
+    private static List<BackupRecord> select(Reader reader, String where, long argument) {
         return reader.select(
                         "SELECT b.*, n.name AS location FROM backups b JOIN nodes n ON n.id = b.node_id WHERE "
                                 + where
@@ -44,9 +44,9 @@ final class BackupsRepository {
                 .list(BackupsRepository::backup);
     }
 
-    private static StoredBackup backup(Row row) {
+    private static BackupRecord backup(Row row) {
         var alone = row.flag("without_snapshots");
-        return new StoredBackup(
+        return new BackupRecord(
                 row.text("file"),
                 row.number("node_id"),
                 row.text("location"),
@@ -75,7 +75,7 @@ final class BackupsRepository {
                 .list(row -> row.text("name"));
     }
 
-    static Optional<BackupOwner> owner(Reader reader, StoredBackup backup, boolean clustered) {
+    static Optional<BackupOwner> owner(Reader reader, BackupRecord backup, boolean clustered) {
         var row =
                 reader.select(
                                 "SELECT instance_id, storage_volume_id FROM backups WHERE file = ?",
@@ -116,7 +116,7 @@ final class BackupsRepository {
         return Batch.run("UPDATE backups SET whole = 1 WHERE file = ?", file);
     }
 
-    static Batch rename(StoredBackup backup, String name) {
+    static Batch rename(BackupRecord backup, String name) {
         return Batch.one(
                 "UPDATE backups SET name = ? WHERE file = ? AND name = ?",
                 name,

@@ -64,25 +64,25 @@ public final class BackupsService {
     /// Returns the complete backups, oldest first.
     public List<Backup> list(BackupOwner owner) {
         return database.read(reader -> BackupsRepository.of(reader, owner)).stream()
-                .filter(StoredBackup::whole)
-                .map(StoredBackup::shown)
+                .filter(BackupRecord::whole)
+                .map(BackupRecord::shown)
                 .toList();
     }
 
     /// Returns the named backup.
     ///
     /// @throws ApiException 404 if it does not exist, 400 if it is still being written
-    public StoredBackup find(BackupOwner owner, String name) {
+    public BackupRecord find(BackupOwner owner, String name) {
         return database.read(reader -> known(reader, owner, name));
     }
 
-    public boolean isHere(StoredBackup backup) {
+    public boolean isHere(BackupRecord backup) {
         return backup.member() == here.id();
     }
 
     /// Returns the path of a backup's archive on this member, and publishes the lifecycle event for
     /// its retrieval.
-    public Path retrieve(BackupOwner owner, StoredBackup backup) {
+    public Path retrieve(BackupOwner owner, BackupRecord backup) {
         events.publish(owner.event("retrieved", backup.name()));
         return archives.path(backup.file());
     }
@@ -127,10 +127,10 @@ public final class BackupsService {
         });
     }
 
-    private static String nextName(List<StoredBackup> present) {
+    private static String nextName(List<BackupRecord> present) {
         var last =
                 present.stream()
-                        .map(StoredBackup::name)
+                        .map(BackupRecord::name)
                         .filter(name -> name.matches("backup\\d{1,18}"))
                         .mapToLong(name -> Long.parseLong(name.substring("backup".length())))
                         .max();
@@ -224,7 +224,7 @@ public final class BackupsService {
         }
     }
 
-    private static StoredBackup known(Reader reader, BackupOwner owner, String name) {
+    private static BackupRecord known(Reader reader, BackupOwner owner, String name) {
         var backup =
                 BackupsRepository.of(reader, owner).stream()
                         .filter(found -> found.name().equals(name))

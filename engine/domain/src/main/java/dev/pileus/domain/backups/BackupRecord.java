@@ -8,7 +8,7 @@ import dev.pileus.api.Backup;
 /// @param member that member's row ID; it stays there when its instance moves
 /// @param location that member's name
 /// @param whole false while its archive is being written
-public record StoredBackup(String file, long member, String location, Backup shown, boolean whole) {
+public record BackupRecord(String file, long member, String location, Backup shown, boolean whole) {
     public String name() {
         return shown.name();
     }
