@@ -1,10 +1,12 @@
 package dev.pileus.bench;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RunningCommand;
 import dev.pileus.testkit.StockHome;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,11 +15,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 
 /// Measures `pileus backup run` beside a loop over `incus export`, on two members of Incus, through
 /// the unix socket and HTTPS. A quarter of the data is random, and the rest is zeros.
@@ -50,8 +52,6 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -78,7 +78,7 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
     }
 
     private void compare(int megabytes, StockHome stock, String remote, String target)
-            throws IOException, InterruptedException {
+            throws IOException {
         var exports = Files.createDirectory(stock.folder().resolve("exports"));
         long began = System.nanoTime();
         for (int index = 0; index < instances; index++) {
@@ -109,28 +109,31 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
     }
 
     /// Runs the command through its launcher, and returns its peak resident memory in megabytes.
-    private static double backUp(Path home, String target, String... more)
-            throws IOException, InterruptedException {
-        var log = home.resolve("log");
-        var builder =
-                new ProcessBuilder(
+    private static double backUp(Path home, String target, String... more) {
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                "sh",
+                                "-c",
+                                "echo $$; exec env \"$@\"",
+                                "sh",
+                                "XDG_CONFIG_HOME=" + home,
                                 System.getProperty("pileus.door"),
                                 "backup",
                                 "run",
                                 "--connect=" + target,
-                                "--to=" + home.resolve("backups"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
-        builder.command().addAll(List.of(more));
-        builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        var process = builder.start();
-        double peak = 0;
-        while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
-            peak = Math.max(peak, ProcessUsage.peakMegabytes(process.pid()));
+                                "--to=" + home.resolve("backups")));
+        words.addAll(List.of(more));
+        try (var command = RunningCommand.start(Command.of(words).in(System.getenv()))) {
+            long pid = Long.parseLong(command.awaitOutput("\\d+\n").group().strip());
+            double peak = 0;
+            while (ProcessHandle.of(pid).isPresent() && Retry.pause(Duration.ofMillis(50))) {
+                peak = Math.max(peak, ProcessUsage.peakMegabytes(pid));
+            }
+            if (command.awaitExit() != 0) {
+                throw new IllegalStateException(command.output());
+            }
+            return peak;
         }
-        if (process.exitValue() != 0) {
-            throw new IllegalStateException(Files.readString(log));
-        }
-        return peak;
     }
 }
