@@ -36,6 +36,7 @@ class BundlesTest {
     /// Configuration keys and file names that begin like message keys.
     private static final Set<String> NOT_MESSAGES =
             Set.of(
+                    "definitions.json",
                     "history.md",
                     "instances.placement.scriptlet",
                     "placement.group",
