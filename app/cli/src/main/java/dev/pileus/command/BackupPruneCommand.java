@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +52,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         }
         var folder = new BackupFolder(from);
         var owners = new BackupOwners(new BackupJournals(invocation.directory()));
-        var chosen = chosen(folder.list(), owners);
+        var chosen = chosen(folder.stream(), owners);
         var retention =
                 new Retention(
                         folder,
@@ -75,7 +76,7 @@ final class BackupPruneCommand extends ConsoleCommand {
     }
 
     /// Returns the keys of the clusters to prune; several if clusters have had the same name.
-    private Set<String> chosen(List<StoredBackup> backups, BackupOwners owners) {
+    private Set<String> chosen(Stream<StoredBackup> backups, BackupOwners owners) {
         var byName = new TreeMap<String, Set<String>>();
         backups.forEach(backup ->
                 backup.manifest()

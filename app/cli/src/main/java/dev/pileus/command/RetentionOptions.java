@@ -50,7 +50,7 @@ final class RetentionOptions {
     static void print(List<RetentionDecision> decisions, Invocation invocation) {
         var messages = invocation.messages();
         var heads =
-                Stream.of("retention.backup", "plan.action", "plan.why")
+                Stream.of("retention.backup", "plan.action", "retention.scope", "plan.why")
                         .map(messages::text)
                         .toList();
         var rows =
@@ -59,6 +59,7 @@ final class RetentionOptions {
                                 List.of(
                                         one.name(),
                                         messages.text(one.action()),
+                                        messages.text(one.scope()),
                                         messages.text(one.why())));
         if (!decisions.isEmpty()) {
             Printable.table(Stream.concat(Stream.of(heads), rows).toList())

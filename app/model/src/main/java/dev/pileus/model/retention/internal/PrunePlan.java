@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Deletes old backups, and never one that it has not shown as to be deleted.
 public record PrunePlan(Retention retention, List<RetentionDecision> shown)
@@ -29,8 +30,8 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                                         one.name(),
                                         one.name(),
                                         messages.text(one.action()),
-                                        "",
-                                        "",
+                                        messages.moments().full(one.backup().startedAt()),
+                                        messages.text(one.scope()),
                                         messages.text(one.why()),
                                         one.isKept() ? Tone.OK : Tone.DANGER))
                         .toList();
@@ -41,13 +42,14 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                 List.of(
                         messages.text("retention.backup"),
                         messages.text("plan.action"),
-                        "",
-                        "",
+                        messages.text("retention.started"),
+                        messages.text("retention.scope"),
                         messages.text("plan.why")),
                 rows,
                 "",
                 "",
-                obstacles(),
+                Stream.concat(obstacles().stream(), RetentionDecision.lastCopies(shown).stream())
+                        .toList(),
                 "",
                 new PlanSheet.Approval(
                         messages.text("retention.delete"), obstacles().isEmpty(), true, ""));
@@ -56,7 +58,8 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
     @Override
     public List<Remark> obstacles() {
         return shown.stream().allMatch(RetentionDecision::isKept)
-                ? List.of(Remark.neutral("retention.nothing"))
+                ? List.of(
+                        Remark.neutral(shown.isEmpty() ? "retention.noneOwn" : "retention.nothing"))
                 : List.of();
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.model.retention.internal;
 
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.DamageMark;
 import dev.pileus.model.backup.internal.ReaderLock;
@@ -50,14 +51,14 @@ public record Retention(
     ///
     /// @param coming backups that will exist by then
     public List<RetentionDecision> forecast(List<StoredBackup> coming) {
-        var stored = Files.isDirectory(folder.path()) ? folder.list() : List.<StoredBackup>of();
+        var stored = Files.isDirectory(folder.path()) ? read() : List.<StoredBackup>of();
         return decide(Stream.concat(coming.stream(), stored.stream()).toList(), (_, _) -> true);
     }
 
     /// Decides after verifying the copies that would remain. Changes nothing.
     public List<RetentionDecision> decide(Listener listener) {
         return decide(
-                folder.list(),
+                read(),
                 (backup, item) -> {
                     var what = Phrase.of("retention.verifying", backup.id(), item.label());
                     return BackupVerifier.verify(
@@ -67,6 +68,47 @@ public record Retention(
                                             listener.verifying(what, (double) bytes / item.bytes()))
                             .isEmpty();
                 });
+    }
+
+    /// Reads the backups without the server's records, which fill most of a manifest.
+    private List<StoredBackup> read() {
+        return folder.stream()
+                .map(one ->
+                        new StoredBackup(
+                                one.id(),
+                                one.directory(),
+                                one.state(),
+                                one.manifest().map(Retention::withoutRecords),
+                                one.problems()))
+                .toList();
+    }
+
+    private static BackupManifest withoutRecords(BackupManifest all) {
+        var items =
+                all.items().stream()
+                        .map(one ->
+                                new BackupItem(
+                                        one.kind(),
+                                        one.project(),
+                                        one.name(),
+                                        one.pool(),
+                                        one.member(),
+                                        one.identity().origin(),
+                                        one.file(),
+                                        one.bytes(),
+                                        one.sha256(),
+                                        one.running(),
+                                        null,
+                                        null))
+                        .toList();
+        return new BackupManifest(
+                all.version(),
+                all.startedAt(),
+                all.finishedAt(),
+                all.cluster(),
+                all.scope(),
+                items,
+                all.omissions());
     }
 
     private List<RetentionDecision> decide(
@@ -123,6 +165,7 @@ public record Retention(
                                             decisions.size() - doomed.size()),
                                     RetentionDecision.deleted(decisions))
                             : Remark.caution("retention.inUse"));
+            RetentionDecision.lastCopies(decisions).ifPresent(remarks::add);
             BackupDeletion.sweep(folder.path())
                     .forEach(left ->
                             remarks.add(Remark.neutral("retention.foreign", left.toString())));

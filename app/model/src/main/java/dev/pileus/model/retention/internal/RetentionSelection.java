@@ -119,7 +119,9 @@ final class RetentionSelection {
             if (!unique.isEmpty()) {
                 reasons.put(
                         backup.directory(),
-                        List.of(Phrase.of("retention.lastCopy", DataIdentity.names(unique))));
+                        List.of(
+                                Phrase.of(
+                                        RetentionDecision.LAST_COPY, DataIdentity.names(unique))));
                 addCopies(backup, survivors);
             } else if (!Stream.concat(successor(backup, counted), held.stream().map(survivors::get))
                     .allMatch(this::verify)) {

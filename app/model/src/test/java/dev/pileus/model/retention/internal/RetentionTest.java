@@ -66,7 +66,7 @@ class RetentionTest {
                 .containsExactly(
                         "not counted: dated in the future", "last", "", "last copy of default/web");
         assertThat(superseded.directory()).exists();
-        assertThat(prune()).contains("Deleted 1 backup, and kept 3.");
+        assertThat(prune()).contains("Deleted 1 backup, and kept 3.", "1 backup is kept only for");
         assertThat(folder).isDirectoryNotContaining("glob:**/" + superseded.id() + "*");
     }
 
