@@ -17,6 +17,7 @@ import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -106,11 +107,14 @@ class InstanceWindowIT {
 
     private static void triesAgainAfterTheMemberIsBack(
             LiveConsole window, RealCluster cluster, String home) {
+        // As from a menu that is already open: the console withdraws them once it sees the loss.
+        var actions =
+                Stream.of("instance.files", "instance.log", "instance.terminal")
+                        .map(id -> FxThread.ask(() -> window.offered(id, ENTITY)).orElseThrow())
+                        .toList();
         cluster.killDaemon(home);
-        window.act("instance.files", ENTITY);
+        actions.forEach(action -> Desktop.act(() -> action.run().accept(ENTITY)));
         var other = otherWindow();
-        window.act("instance.log", ENTITY);
-        window.act("instance.terminal", ENTITY);
         await("the reasons")
                 .atMost(TIMEOUT)
                 .until(() ->

@@ -7,6 +7,7 @@ import dev.pileus.api.Product;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.internal.ImageRemote;
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.settings.Settings;
@@ -209,11 +210,14 @@ final class LiveConsole extends TestWindow {
         Desktop.settle();
     }
 
+    Optional<Action> offered(String id, Subject entity) {
+        return console.shell().actions().offeredFor(entity).stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst();
+    }
+
     private boolean runIfOffered(String id, Subject entity) {
-        var action =
-                console.shell().actions().offeredFor(entity).stream()
-                        .filter(each -> each.id().equals(id))
-                        .findFirst();
+        var action = offered(id, entity);
         action.ifPresent(one -> one.run().accept(entity));
         return action.isPresent();
     }
