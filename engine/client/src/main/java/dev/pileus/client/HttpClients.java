@@ -219,7 +219,7 @@ final class HttpClients implements AutoCloseable {
 
     /// Rejects a modifying request with 403, before sending, if the connection is read-only.
     void check(Endpoint endpoint, ApiRequest request) {
-        if (readOnly && !request.isReading()) {
+        if (readOnly && !request.isReading() && !InternalCalls.isImageQuery(request)) {
             throw new ClientException(
                     new Failure.Refused(
                             HttpURLConnection.HTTP_FORBIDDEN,

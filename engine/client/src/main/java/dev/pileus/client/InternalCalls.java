@@ -11,6 +11,13 @@ import tools.jackson.databind.JsonNode;
 /// `/internal`: the API between Pileus cluster members, and between the admin tool and its member.
 /// Not a stable interface, and other servers do not implement most of it.
 public final class InternalCalls {
+    private static final String IMAGE_HOLDERS =
+            """
+            SELECT DISTINCT images.fingerprint || ' ' || nodes.name FROM images_nodes
+            JOIN images ON images.id = images_nodes.image_id
+            JOIN nodes ON nodes.id = images_nodes.node_id ORDER BY nodes.name\
+            """;
+
     private final Calls calls;
 
     InternalCalls(Calls calls) {
@@ -57,9 +64,9 @@ public final class InternalCalls {
     /// @return the first column of each row
     /// @throws ClientException if the server allows this only over the unix socket (Incus 6.0, LXD)
     public List<String> select(String database, String query) {
-        var body = Map.of("database", database, "query", query);
+
         // Reads the key "Results" with a capital letter, as Incus and LXD write it.
-        return calls.send(request("POST", "sql").body(body))
+        return calls.send(query(database, query))
                 .as(JsonNode.class)
                 .path("Results")
                 .valueStream()
@@ -73,19 +80,22 @@ public final class InternalCalls {
     ///
     /// @throws ClientException where only the unix socket gives access to the database
     public Map<String, List<String>> imageHolders() {
-        return select(
-                        "global",
-                        """
-                        SELECT DISTINCT images.fingerprint || ' ' || nodes.name FROM images_nodes
-                        JOIN images ON images.id = images_nodes.image_id
-                        JOIN nodes ON nodes.id = images_nodes.node_id ORDER BY nodes.name\
-                        """)
-                .stream()
+        return select("global", IMAGE_HOLDERS).stream()
                 .map(row -> row.split(" ", 2))
                 .collect(
                         Collectors.groupingBy(
                                 row -> row[0],
                                 Collectors.mapping(row -> row[1], Collectors.toList())));
+    }
+
+    /// Returns whether a request is the query of [#imageHolders], which only reads although it is a
+    /// `POST`.
+    static boolean isImageQuery(ApiRequest request) {
+        return request.equals(query("global", IMAGE_HOLDERS));
+    }
+
+    private static ApiRequest query(String database, String query) {
+        return request("POST", "sql").body(Map.of("database", database, "query", query));
     }
 
     private record SqlText(String text) {}
