@@ -131,7 +131,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
                 }
                 ApplyCommand.refuse(runner.refusals(again, consent), ApplyCommand.REFUSED);
             }
-            return new TerminalRun(invocation, plan).carryOut(cluster, consent).isDone()
+            return new TerminalRun(invocation, plan).transfer(cluster, consent).isDone()
                     ? 0
                     : CommandFailure.FAILED;
         }

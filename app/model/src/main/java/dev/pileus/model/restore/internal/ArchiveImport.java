@@ -38,6 +38,7 @@ public sealed interface ArchiveImport extends Task {
         return new OfInstance(file, target, rewrite, source);
     }
 
+    /// Returns the import of a volume from its archive, or from a file named `*.iso`.
     static ArchiveImport ofVolume(Path file, ImportTarget target) {
         return new OfVolume(file, target);
     }
@@ -91,14 +92,23 @@ public sealed interface ArchiveImport extends Task {
                     file,
                     share,
                     sent ->
-                            server.backups()
-                                    .importVolume(
-                                            target.project(),
-                                            target.pool(),
-                                            target.member(),
-                                            file,
-                                            target.name(),
-                                            sent));
+                            file.toString().endsWith(".iso")
+                                    ? server.backups()
+                                            .importIso(
+                                                    target.project(),
+                                                    target.pool(),
+                                                    target.member(),
+                                                    file,
+                                                    target.name(),
+                                                    sent)
+                                    : server.backups()
+                                            .importVolume(
+                                                    target.project(),
+                                                    target.pool(),
+                                                    target.member(),
+                                                    file,
+                                                    target.name(),
+                                                    sent));
         }
     }
 

@@ -117,6 +117,7 @@ record ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached) {
                 .forEach((name, device) -> devices.put(name, texts(device)));
         devices.replaceAll(
                 (_, keys) -> new DeviceReferences(keys).isRoot() ? keys : rewrite.device(keys));
+        rewrite.added().forEach(devices::putIfAbsent);
         turnedOff.forEach(name -> devices.put(name, TURNED_OFF));
         var result = new LinkedHashMap<String, Object>(described.entries());
         result.put("config", rewrite.config(texts(described.get("config"))));

@@ -190,6 +190,8 @@ final class ArchiveSteps {
             addStart(item, target);
         } else if (earlier.isEmpty() && survey.image().instance(target.key()).isPresent()) {
             draft.omit(title, Phrase.of("restore.item.exists"));
+        } else if (changesDependentVolume(item)) {
+            draft.omit(title, Phrase.of("restore.item.dependent"));
         } else if (missing.isPresent()) {
             draft.omit(title, Phrase.of("restore.item.needs", missing.get().name()));
         } else {
@@ -197,11 +199,19 @@ final class ArchiveSteps {
         }
     }
 
+    /// Returns whether a volume within the instance's archive would need another name or pool.
+    private boolean changesDependentVolume(BackupItem item) {
+        return DeviceReferences.of(RestoreScope.instance(item).devices())
+                .filter(DeviceReferences::isDependent)
+                .anyMatch(disk ->
+                        !request.newName().isEmpty() || rewrite.pools().containsKey(disk.pool()));
+    }
+
     private void importInstance(
             BackupItem item, ImportTarget target, List<PlacedVolume> attached, boolean begun) {
         var source = RestoreScope.instance(item);
         var title = target.key().title();
-        var own =
+        var named =
                 request.newName().isEmpty()
                         ? rewrite
                         : rewrite.withVolumes(renamedVolumes)
@@ -210,6 +220,7 @@ final class ArchiveSteps {
                                                         (item.sha256() + target.name())
                                                                 .getBytes(StandardCharsets.UTF_8))
                                                 .toString());
+        var own = named.overridingProfiles(source, target, planned);
         if (!begun
                 && !admits(
                         title,
@@ -218,6 +229,10 @@ final class ArchiveSteps {
                                 .orElseGet(() -> check.add(source, target, own, item.bytes())))) {
             return;
         }
+        own.added().keySet().stream()
+                .sorted()
+                .forEach(device ->
+                        draft.add(Remark.neutral("restore.note.override", title, device)));
         var restored =
                 attached.stream().filter(PlacedVolume::restored).map(PlacedVolume::target).toList();
         DeviceReferences.of(own.devices(source.expandedDevices()))

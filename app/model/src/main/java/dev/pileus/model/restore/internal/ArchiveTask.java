@@ -13,6 +13,7 @@ import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,10 @@ record ArchiveTask(
 
     @Override
     public void run(ServerApi server, DoubleConsumer share) {
-        volumes.forEach(volume -> requireRestored(volume, journal, server));
+        volumes.forEach(volume ->
+                requireRestored(
+                        journal.find(volume, server),
+                        Phrase.of("restore.item.needs", volume.title())));
         var object = ApiObject.of(item.kind(), upload.target());
         if (upload instanceof ArchiveImport.OfInstance instance
                 && journal.find(object, server)
@@ -66,10 +70,9 @@ record ArchiveTask(
                 : "";
     }
 
-    private static void requireRestored(
-            ApiObject object, RestoreJournal journal, ServerApi server) {
-        if (journal.find(object, server).filter(RestoreJournal.Entry::done).isEmpty()) {
-            throw new FailedException(Phrase.of("restore.item.needs", object.title()));
+    private static void requireRestored(Optional<RestoreJournal.Entry> entry, Phrase otherwise) {
+        if (entry.filter(RestoreJournal.Entry::done).isEmpty()) {
+            throw new FailedException(otherwise);
         }
     }
 
@@ -90,7 +93,9 @@ record ArchiveTask(
     record Start(ImportTarget target, RestoreJournal journal) implements Task {
         @Override
         public void run(ServerApi server) {
-            requireRestored(ApiObject.of(BackupItem.Kind.INSTANCE, target), journal, server);
+            requireRestored(
+                    journal.find(ApiObject.of(BackupItem.Kind.INSTANCE, target), server),
+                    Phrase.of("restore.item.notStarted"));
             if (target.findInstance(server).filter(Instance::isUp).isEmpty()) {
                 OperationWaiter.finish(
                         server,

@@ -1,5 +1,7 @@
 package dev.pileus.model.restore.internal;
 
+import dev.pileus.api.Instance;
+import dev.pileus.model.store.ClusterDefinitions;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -8,6 +10,7 @@ import java.util.stream.Collectors;
 ///
 /// @param pools the new names by the old ones, as in `networks`
 /// @param volumes the new names of attached volumes, by the old `POOL/NAME`
+/// @param added devices that an instance gets unless it has one of that name
 /// @param identity a new UUID, with which the generated MAC addresses are dropped; empty to keep
 ///   both
 public record ConfigRewrite(
@@ -15,9 +18,10 @@ public record ConfigRewrite(
         Map<String, String> pools,
         Map<String, String> networks,
         Map<String, String> volumes,
+        Map<String, Map<String, String>> added,
         String identity) {
     public static final ConfigRewrite NONE =
-            new ConfigRewrite(KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), "");
+            new ConfigRewrite(KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), Map.of(), "");
 
     static final String UUID_KEY = "volatile.uuid";
 
@@ -25,6 +29,7 @@ public record ConfigRewrite(
         pools = changes(pools);
         networks = changes(networks);
         volumes = Map.copyOf(volumes);
+        added = Map.copyOf(added);
     }
 
     private static Map<String, String> changes(Map<String, String> names) {
@@ -34,23 +39,43 @@ public record ConfigRewrite(
     }
 
     public ConfigRewrite withKeys(KeyTranslation other) {
-        return new ConfigRewrite(other, pools, networks, volumes, identity);
+        return new ConfigRewrite(other, pools, networks, volumes, added, identity);
     }
 
     public ConfigRewrite withPools(Map<String, String> other) {
-        return new ConfigRewrite(keys, other, networks, volumes, identity);
+        return new ConfigRewrite(keys, other, networks, volumes, added, identity);
     }
 
     public ConfigRewrite withNetworks(Map<String, String> other) {
-        return new ConfigRewrite(keys, pools, other, volumes, identity);
+        return new ConfigRewrite(keys, pools, other, volumes, added, identity);
     }
 
     public ConfigRewrite withIdentity(String uuid) {
-        return new ConfigRewrite(keys, pools, networks, volumes, uuid);
+        return new ConfigRewrite(keys, pools, networks, volumes, added, uuid);
     }
 
     ConfigRewrite withVolumes(Map<String, String> other) {
-        return new ConfigRewrite(keys, pools, networks, other, identity);
+        return new ConfigRewrite(keys, pools, networks, other, added, identity);
+    }
+
+    /// Adds the mapped devices that an instance had from its profiles, where the target's profiles
+    /// would ignore the mapping.
+    ConfigRewrite overridingProfiles(
+            Instance source, ImportTarget target, ClusterDefinitions definitions) {
+        var expected = ExpandedInstance.of(source, target, this, definitions).devices();
+        var overrides = new TreeMap<String, Map<String, String>>();
+        source.expandedDevices()
+                .forEach((name, original) -> {
+                    var wanted = new DeviceReferences(device(original));
+                    var given = new DeviceReferences(expected.getOrDefault(name, Map.of()));
+                    boolean follows =
+                            given.network().equals(wanted.network())
+                                    && given.pool().equals(wanted.pool());
+                    if (!follows && !wanted.isRoot() && !wanted.keys().equals(original)) {
+                        overrides.put(name, wanted.keys());
+                    }
+                });
+        return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity);
     }
 
     String pool(String name) {
@@ -76,6 +101,7 @@ public record ConfigRewrite(
     public Map<String, Map<String, String>> devices(Map<String, Map<String, String>> devices) {
         var result = new TreeMap<>(devices);
         result.replaceAll((_, device) -> device(device));
+        added.forEach(result::putIfAbsent);
         return result;
     }
 

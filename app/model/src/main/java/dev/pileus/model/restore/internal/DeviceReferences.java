@@ -30,7 +30,11 @@ record DeviceReferences(Map<String, String> keys) {
 
     /// Returns whether it attaches a custom volume that the instance's archive does not hold.
     boolean needsVolume() {
-        return !pool().isEmpty() && !get("source").isEmpty() && !Flags.isOn(get("dependent"));
+        return !pool().isEmpty() && !get("source").isEmpty() && !isDependent();
+    }
+
+    boolean isDependent() {
+        return Flags.isOn(get("dependent"));
     }
 
     /// Returns the name of the attached custom volume, without a path within it.

@@ -168,7 +168,9 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                 draft.keep(
                         "restore.kept.profile",
                         object.title(),
-                        ConfigDifference.of(wanted, present));
+                        ConfigDifference.of(wanted, present).stream()
+                                .filter(ConfigDifference.of(profile, present)::contains)
+                                .toList());
                 continue;
             }
             all.put(object, wanted);
