@@ -1,0 +1,214 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Restores into the cluster of the backup, and into a standalone server.
+class RestoreIT {
+    @TempDir Path directory;
+
+    /// Names the bridges, which all tests on a host share.
+    private final String bridge = "rs" + ProcessHandle.current().pid();
+
+    @Test
+    @RealIncus
+    void restoresIntoTheSameIncus() throws IOException {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            sameCluster(cluster, "xz");
+        }
+    }
+
+    @Test
+    @RealLxd
+    void restoresIntoTheSameLxd() throws IOException {
+        try (var cluster = LxdCluster.start(ClusterOptions.size(1))) {
+            sameCluster(cluster, "none");
+        }
+    }
+
+    @Test
+    @RealPileus
+    void restoresIntoTheSameEngine() throws IOException {
+        try (var cluster = PileusCluster.start(ClusterOptions.size(1))) {
+            sameCluster(cluster, "gzip");
+        }
+    }
+
+    private void sameCluster(RealCluster cluster, String compression) throws IOException {
+        var site = new RestoreSite(cluster, "m1", directory);
+        site.client(
+                """
+                network create BRa ipv4.address=none ipv6.address=none
+                network create BRb ipv4.address=none ipv6.address=none
+                network create BRc ipv4.address=none ipv6.address=none
+                network create BRd ipv4.address=none ipv6.address=none
+                storage create other dir
+                storage volume create default files
+                profile device add default eth1 nic network=BRc
+                init busybox web -n BRa -s default
+                config device add web files disk pool=default source=files path=/files
+                start web
+                query --wait -X POST -d {"name":"before"} /1.0/instances/web/snapshots
+                """
+                        .replace("BR", bridge));
+        site.write("default", "web", "/files/a", "saved");
+        site.backUp("--compression " + compression);
+        site.write("default", "web", "/files/a", "newer");
+
+        assertThat(site.restore(4, "--yes --acknowledge")).contains("The name is taken");
+        restoresBesideTheOriginal(site);
+
+        site.client("delete -f web");
+        assertThat(site.restore(4, "--instance web --yes"))
+                .contains("existing volume files", "--acknowledge");
+        assertThat(site.restore(1, "--yes --acknowledge")).contains("Not restored: files.");
+        assertThat(site.client("config get web volatile.last_state.power")).isNotEqualTo("RUNNING");
+        assertThat(site.client("start web\nexec web -- cat /files/a")).isEqualTo("newer");
+    }
+
+    private void restoresBesideTheOriginal(RestoreSite site) throws IOException {
+        var options =
+                "--instance web --name twin --start --pool default=other --network BRa=BRb --network BRc=BRd"
+                        .replace("BR", bridge);
+        site.restore(0, options + " --dry-run");
+        assertThat(site.restore(4, options)).contains("--yes");
+        var backup = new BackupFolder(site.folder()).list().getFirst();
+        var archive =
+                backup.file(
+                        backup.items().stream()
+                                .filter(one -> one.name().equals("web"))
+                                .findFirst()
+                                .orElseThrow());
+        options += " --yes --backup " + backup.id();
+        flipByte(archive);
+        assertThat(site.restore(1, options)).contains("checksum", "1 of 3 steps are done");
+        assertThat(site.client("list -f csv -c n")).isEqualTo("web");
+        flipByte(archive);
+
+        assertThat(site.restore(0, options)).contains("left as they are now: files-twin");
+
+        assertThat(site.client("exec twin -- cat /files/a")).isEqualTo("saved");
+        for (var path : List.of("instances/twin", "instances/twin/snapshots/before")) {
+            var twin = site.query(path);
+            assertThat(twin.path("devices").findValuesAsString("pool"))
+                    .containsExactly("other", "other");
+            assertThat(twin.path("devices").findValuesAsString("network"))
+                    .containsExactlyInAnyOrder(bridge + "b", bridge + "d");
+            assertThat(twin.toString())
+                    .doesNotContain(
+                            site.client("config get web volatile.eth0.hwaddr"),
+                            site.client("config get web volatile.uuid"));
+        }
+        site.restore(4, options);
+    }
+
+    private static void flipByte(Path file) throws IOException {
+        var bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    @Test
+    @RealIncus
+    void restoresDefinitionsIntoAStandaloneServer() throws IOException {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            var old = new RestoreSite(cluster, "m1", directory);
+            var source = Files.createDirectory(directory.resolve("disk"));
+            old.client(
+                    """
+                    storage create disk dir source=SOURCE
+                    network acl create front
+                    network acl create back
+                    network acl rule add back ingress action=allow source=front
+                    network create BR ipv4.address=10.249.77.1/24 ipv6.address=none ipv4.dhcp=false dns.mode=none
+                    network forward create BR 10.249.78.1 target_address=10.249.77.9
+                    profile device add default eth0 nic network=BR
+                    project create team -c restricted=true -c restricted.backups=allow
+                    storage volume import disk ISO setup
+                    init --empty job --project team -s disk
+                    """
+                            .replace("BR", bridge)
+                            .replace("SOURCE", source.toString())
+                            .replace(
+                                    "ISO",
+                                    Files.write(directory.resolve("setup.iso"), new byte[1 << 16])
+                                            .toString()));
+            var compared =
+                    List.of(
+                            "network-acls/back",
+                            "networks/" + bridge,
+                            "networks/" + bridge + "/forwards/10.249.78.1",
+                            "projects/team",
+                            "profiles/default",
+                            "instances/job?project=team");
+            var before = old.settings(compared);
+            old.backUp("");
+
+            assertThat(old.restore(4, "--instance job --name twin --yes"))
+                    .contains("restricted.containers.lowlevel=allow");
+            var backup = new BackupFolder(old.folder()).list().getFirst();
+            assertThatThrownBy(() ->
+                            old.client(
+                                    "import "
+                                            + backup.directory()
+                                                    .resolve("instances/team/job.tar.gz")
+                                            + " twin --project team"))
+                    .hasMessageContaining("is forbidden");
+
+            old.client("profile device remove default eth0\nnetwork delete " + bridge);
+            cluster.startNewcomer("solo");
+            var solo = new RestoreSite(cluster, "solo", directory);
+            solo.restore(0, "--yes");
+
+            assertThat(solo.settings(compared)).isEqualTo(before);
+            assertThat(solo.client("storage get disk source"))
+                    .startsWith(cluster.member("solo").stateDir().toString());
+            assertThat(solo.client("storage volume show disk setup")).contains("content_type: iso");
+            assertThat(solo.restore(4, "--yes")).doesNotContain("differs");
+        }
+    }
+
+    @Test
+    @RealIncus
+    void restoresWhatALostMemberHeld() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3))) {
+            var site = new RestoreSite(cluster, "m1", directory);
+            site.client(
+                    """
+                    storage volume create default files --target m3
+                    init --empty web --target m3
+                    config device add web files disk pool=default source=files path=/files
+                    """);
+            site.backUp("");
+            cluster.killDaemon("m3");
+            cluster.awaitStatus("m3", MemberStatus.OFFLINE);
+
+            assertThat(site.restore(4, "--yes --acknowledge")).contains("The name is taken");
+            assertThat(site.restore(4, "--instance web --name twin --member m3=m3 --yes"))
+                    .contains("m3 cannot go to m3");
+            site.restore(0, "--instance web --name twin --yes");
+            site.client("cluster remove m3 --force --yes");
+            site.restore(0, "--member m3=m2 --yes");
+
+            assertThat(site.client("list -f csv -c nL").lines())
+                    .containsExactly("twin,m1", "web,m2");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Json;
+import dev.pileus.testkit.RealCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// One server or cluster of a restore test, reached through one member.
+///
+/// @param directory holds the console's configuration and the backups
+record RestoreSite(RealCluster cluster, String member, Path directory) {
+    /// Runs lines of the stock client, and returns the output of the last.
+    String client(String lines) {
+        return lines.lines()
+                .map(line -> cluster.clientAt(member, line.split(" ", -1)))
+                .toList()
+                .getLast();
+    }
+
+    void write(String project, String instance, String file, String text) {
+        cluster.clientAt(
+                member,
+                "exec",
+                instance,
+                "--project",
+                project,
+                "--",
+                "sh",
+                "-c",
+                "echo " + text + " >" + file);
+    }
+
+    JsonNode query(String path) {
+        return Json.mapper().readTree(client("query /1.0/" + path));
+    }
+
+    Path folder() {
+        return directory.resolve("backups");
+    }
+
+    void backUp(String options) {
+        pileus(0, "run --to " + folder() + " " + options);
+    }
+
+    /// Restores, expects an exit status, and returns all output.
+    String restore(int status, String options) {
+        return pileus(status, "restore --from " + folder() + " " + options);
+    }
+
+    private String pileus(int status, String words) {
+        var line =
+                "backup "
+                        + words
+                        + (words.contains("--connect")
+                                ? ""
+                                : " --connect unix:" + cluster.socket(member));
+        var result = InProcessCommand.in(directory.resolve("console")).run(line.split(" +", -1));
+        assertThat(result.status()).as(result.toString()).isEqualTo(status);
+        System.out.println("DBG " + line + "\n" + result.out() + result.err());
+        return result.out() + result.err();
+    }
+
+    /// Removes what the testkit has set up, which leaves no pool and an empty default profile.
+    void empty() {
+        client(
+                """
+                profile device remove default root
+                profile unset default security.privileged
+                storage delete default
+                """);
+    }
+
+    /// Returns the settings of the objects at some paths, without the state of their last start.
+    Map<String, JsonNode> settings(List<String> paths) {
+        var all = new TreeMap<String, JsonNode>();
+        for (var path : paths) {
+            var object =
+                    ((ObjectNode) query(path))
+                            .retain(
+                                    "config",
+                                    "devices",
+                                    "expanded_devices",
+                                    "profiles",
+                                    "description",
+                                    "architecture",
+                                    "ingress",
+                                    "ports");
+            object.withObjectProperty("config")
+                    .properties()
+                    .removeIf(key ->
+                            key.getKey().matches("volatile\\.(?!uuid$|base_image|.*hwaddr).*"));
+            // LXD 5.0 omits the description of a snapshot.
+            object.putIfAbsent("description", object.stringNode(""));
+            all.put(path, object);
+        }
+        return all;
+    }
+}
