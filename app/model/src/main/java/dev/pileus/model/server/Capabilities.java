@@ -393,7 +393,13 @@ public final class Capabilities {
     /// Returns whether a project with limits or restrictions refuses an import for its `volatile`
     /// keys, unless it allows low-level options.
     public boolean restrictsImportedVolatileKeys() {
-        return !isOurEngine();
+        return server.product() == Product.INCUS && !countsImportsTwice();
+    }
+
+    /// Returns whether an instance counts twice against its project's limits while it is imported,
+    /// as on Incus 7.0.2.
+    public boolean countsImportsTwice() {
+        return server.product() == Product.INCUS && server.has("backup_override_config");
     }
 
     /// Returns the word for the guest API in configuration keys.

@@ -221,14 +221,10 @@ final class ArchiveSteps {
                                                                 .getBytes(StandardCharsets.UTF_8))
                                                 .toString());
         var own = named.overridingProfiles(source, target, planned);
-        if (!begun
-                && !admits(
-                        title,
-                        check.importRefusal(source, target)
-                                .map(List::of)
-                                .orElseGet(() -> check.add(source, target, own, item.bytes())))) {
+        if (!begun && !admits(title, check.add(source, target, own, item.bytes()))) {
             return;
         }
+        check.importRefusal(source, target).ifPresent(draft::add);
         own.added().keySet().stream()
                 .sorted()
                 .forEach(device ->

@@ -5,6 +5,7 @@ import dev.pileus.api.InstanceState;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupVerifier;
+import dev.pileus.model.backup.internal.DamageMark;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -53,6 +54,7 @@ record ArchiveTask(
                             item,
                             ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, share))
                     .ifPresent(damage -> {
+                        DamageMark.update(backup.directory(), true);
                         throw new FailedException(damage);
                     });
             upload.requireFreeName(server);

@@ -142,7 +142,10 @@ record BackupRestorePlan(
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, progress);
+        Outcome outcome;
+        try (var _ = backup.hold()) {
+            outcome = StepPlan.super.run(permit, progress);
+        }
         if (outcome.isDone() && omitted.isEmpty()) {
             restored.forEach(journal::forget);
         }

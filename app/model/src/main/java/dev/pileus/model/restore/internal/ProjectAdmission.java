@@ -1,8 +1,11 @@
 package dev.pileus.model.restore.internal;
 
 import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.base.internal.Sizes;
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -94,14 +97,18 @@ record ProjectAdmission(Project project) {
         return needed.stream();
     }
 
-    /// Returns the key that must be `allow` before an archive with volatile keys is accepted; empty
-    /// if none.
-    Optional<String> blocksVolatileKeys(boolean ofVirtualMachine) {
-        boolean constrained =
-                isRestricted()
-                        || project.config().keySet().stream()
-                                .anyMatch(key -> key.startsWith("limits."));
-        return Optional.of(lowLevel(ofVirtualMachine)).filter(key -> constrained && !allows(key));
+    /// Warns of the checks that only an import meets.
+    Optional<Remark> importCaution(Instance source, Capabilities server) {
+        boolean limited =
+                project.config().keySet().stream().anyMatch(key -> key.startsWith("limits."));
+        var lowLevel = lowLevel(source.isVirtualMachine());
+        if (server.restrictsImportedVolatileKeys()
+                && (limited || isRestricted())
+                && !allows(lowLevel)) {
+            return Optional.of(Remark.caution("restore.check.volatile", project.name(), lowLevel));
+        }
+        return Optional.of(Remark.caution("restore.check.twice", project.name()))
+                .filter(_ -> limited && server.countsImportsTwice());
     }
 
     private boolean needsPermission(DeviceReferences device) {

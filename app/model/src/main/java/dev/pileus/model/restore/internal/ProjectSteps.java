@@ -56,7 +56,7 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
     }
 
     /// Returns the projects that the target will have during the imports. New ones get their limits
-    /// and restrictions afterwards, since Incus and LXD refuse imports into such projects.
+    /// and restrictions afterwards, since Incus may refuse imports into such projects.
     List<Project> projects(List<Project> saved) {
         var all = new ArrayList<>(target.image().definitions().projects());
         for (var project : saved) {

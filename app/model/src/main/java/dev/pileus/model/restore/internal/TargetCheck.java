@@ -145,14 +145,12 @@ public final class TargetCheck {
         return found;
     }
 
-    /// Returns the further obstacle of an instance that arrives as an archive.
+    /// Warns that the server may refuse an archive in a project that would admit the instance.
     public Optional<Remark> importRefusal(Instance source, ImportTarget target) {
         return definitions
                 .project(target.project())
-                .filter(_ -> image.capabilities().restrictsImportedVolatileKeys())
                 .flatMap(project ->
-                        new ProjectAdmission(project).blocksVolatileKeys(source.isVirtualMachine()))
-                .map(key -> Remark.danger("restore.check.volatile", target.project(), key));
+                        new ProjectAdmission(project).importCaution(source, image.capabilities()));
     }
 
     /// Checks a custom volume.
