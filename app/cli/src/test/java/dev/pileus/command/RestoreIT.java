@@ -1,7 +1,6 @@
 package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.backup.internal.BackupFolder;
@@ -140,7 +139,7 @@ class RestoreIT {
                     network create BR ipv4.address=10.249.77.1/24 ipv6.address=none ipv4.dhcp=false dns.mode=none
                     network forward create BR 10.249.78.1 target_address=10.249.77.9
                     profile device add default eth0 nic network=BR
-                    project create team -c restricted=true -c restricted.backups=allow
+                    project create team -c restricted=true -c restricted.backups=allow -c limits.instances=2
                     storage volume import disk ISO setup
                     init --empty job --project team -s disk
                     """
@@ -161,16 +160,8 @@ class RestoreIT {
             var before = old.settings(compared);
             old.backUp("");
 
-            assertThat(old.restore(4, "--instance job --name twin --yes"))
-                    .contains("restricted.containers.lowlevel=allow");
-            var backup = new BackupFolder(old.folder()).list().getFirst();
-            assertThatThrownBy(() ->
-                            old.client(
-                                    "import "
-                                            + backup.directory()
-                                                    .resolve("instances/team/job.tar.gz")
-                                            + " twin --project team"))
-                    .hasMessageContaining("is forbidden");
+            assertThat(old.restore(1, "--instance job --name twin --yes"))
+                    .contains("counts an instance twice", "Reached maximum number of instances");
 
             old.client("profile device remove default eth0\nnetwork delete " + bridge);
             cluster.startNewcomer("solo");
@@ -187,7 +178,7 @@ class RestoreIT {
 
     @Test
     @RealIncus
-    void restoresWhatALostMemberHeld() {
+    void restoresWhatALostMemberHeld() throws IOException {
         try (var cluster = IncusCluster.start(ClusterOptions.size(3))) {
             var site = new RestoreSite(cluster, "m1", directory);
             site.client(
@@ -205,7 +196,16 @@ class RestoreIT {
                     .contains("m3 cannot go to m3");
             site.restore(0, "--instance web --name twin --yes");
             site.client("cluster remove m3 --force --yes");
-            site.restore(0, "--member m3=m2 --yes");
+            // A folder in the way fails the move that follows the import.
+            var leftover =
+                    Files.createDirectory(
+                            cluster.member("m2")
+                                    .stateDir()
+                                    .resolve("storage-pools/default/containers/web"));
+            assertThat(site.restore(1, "--member m3=m2 --yes")).contains("web was imported, but");
+            Files.deleteIfExists(leftover);
+            assertThat(site.restore(0, "--member m3=m2 --yes")).contains("Finish the import");
+            assertThat(site.client("config device get web files source")).isEqualTo("files");
 
             assertThat(site.client("list -f csv -c nL").lines())
                     .containsExactly("twin,m1", "web,m2");

@@ -62,7 +62,7 @@ record RestoreSite(RealCluster cluster, String member, Path directory) {
                                 : " --connect unix:" + cluster.socket(member));
         var result = InProcessCommand.in(directory.resolve("console")).run(line.split(" +", -1));
         assertThat(result.status()).as(result.toString()).isEqualTo(status);
-        System.out.println("DBG " + line + "\n" + result.out() + result.err());
+
         return result.out() + result.err();
     }
 
