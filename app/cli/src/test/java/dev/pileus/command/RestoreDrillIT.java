@@ -13,6 +13,7 @@ import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,8 @@ class RestoreDrillIT {
             assertThat(site.restore(0, "--yes --start"))
                     .contains("Fill the empty profile", "m3 → n3", "Restored 5 archives");
 
-            assertThat(site.settings(COMPARED)).containsAllEntriesOf(before);
+            site.settings(COMPARED)
+                    .forEach((path, now) -> assertThat(now).as(path).isEqualTo(before.get(path)));
             assertThat(site.client("list --all-projects -f csv -c nsL").lines())
                     .containsExactlyInAnyOrder(
                             "web,RUNNING,n2", "db,RUNNING,n3", "idle,STOPPED,n1");
@@ -111,7 +113,12 @@ class RestoreDrillIT {
                         .contains("\"security.guestapi\":\"false\"")
                         .doesNotContain("devlxd", "network.priority");
             }
-            assertThat(site.settings(COMPARED)).containsAllEntriesOf(before);
+            // Incus gives every new project this feature, which LXD 5.0 lacks.
+            Objects.requireNonNull(before.get("projects/shop"))
+                    .withObjectProperty("config")
+                    .put("features.storage.buckets", "true");
+            site.settings(COMPARED)
+                    .forEach((path, now) -> assertThat(now).as(path).isEqualTo(before.get(path)));
             assertFiles(site);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -116,6 +117,8 @@ class RestoreIT {
                             site.client("config get web volatile.uuid"));
         }
         site.restore(4, options);
+        assertThat(site.restore(1, "--yes")).contains("Damaged");
+        assertThat(BackupVerifier.verify(backup, _ -> {})).isEmpty();
     }
 
     private static void flipByte(Path file) throws IOException {

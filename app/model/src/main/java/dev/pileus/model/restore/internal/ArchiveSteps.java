@@ -214,12 +214,7 @@ final class ArchiveSteps {
         var named =
                 request.newName().isEmpty()
                         ? rewrite
-                        : rewrite.withVolumes(renamedVolumes)
-                                .withIdentity(
-                                        UUID.nameUUIDFromBytes(
-                                                        (item.sha256() + target.name())
-                                                                .getBytes(StandardCharsets.UTF_8))
-                                                .toString());
+                        : rewrite.withVolumes(renamedVolumes).withIdentity(newUuid(item, target));
         var own = named.overridingProfiles(source, target, planned);
         if (!begun && !admits(title, check.add(source, target, own, item.bytes()))) {
             return;
@@ -256,6 +251,20 @@ final class ArchiveSteps {
             draft.add(Remark.neutral("restore.note.originals"));
         }
         addStart(item, target);
+    }
+
+    /// Derives an unused UUID, so that planning again gives an equal plan.
+    private String newUuid(BackupItem item, ImportTarget target) {
+        var used =
+                survey.image().instances().stream()
+                        .map(one -> one.volatileKey(ConfigRewrite.UUID_KEY))
+                        .toList();
+        return Stream.iterate(item.sha256() + target.name(), seed -> seed + "+")
+                .map(seed ->
+                        UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString())
+                .filter(uuid -> !used.contains(uuid))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void addImport(

@@ -17,11 +17,13 @@ public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
     /// The digits of a fingerprint that are shown, and needed to name a cluster.
     private static final int FINGERPRINT = 12;
 
+    private static final String LATEST = "latest";
+
     /// Finds the named backup, or else the newest complete one that was asked to hold the
     /// selection; blocks.
     ///
     /// @param from a folder of backups, or the folder of one
-    /// @param id may be empty
+    /// @param id may be empty, or `latest` for the newest that has ended
     /// @param cluster the connection name or the beginning of the fingerprint; may be empty if the
     ///   folder has one cluster
     /// @throws FailedException if there is none, or the cluster is ambiguous
@@ -37,7 +39,8 @@ public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
                                                 .map(manifest -> isOf(manifest.cluster(), cluster))
                                                 .orElse(true))
                                 .toList();
-        if (!id.isEmpty() || (all.size() == 1 && all.getFirst().directory().equals(from))) {
+        boolean isOne = all.size() == 1 && all.getFirst().directory().equals(from);
+        if (id.isEmpty() ? isOne : !id.equals(LATEST)) {
             return all.stream()
                     .filter(one ->
                             id.isEmpty()
@@ -49,15 +52,26 @@ public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
                             new FailedException(Phrase.of("backup.unknown", from.toString(), id)));
         }
         requireOneCluster(all);
-        var complete = all.stream().filter(StoredBackup::isComplete).toList();
+        var holding =
+                all.stream()
+                        .filter(one -> one.manifest().isPresent() && holds(one, selection))
+                        .toList();
+        var candidates = holding.isEmpty() || id.equals(LATEST) ? all : holding;
         var chosen =
-                complete.stream()
-                        .filter(one -> holds(one, selection))
+                candidates.stream()
+                        .filter(one ->
+                                id.equals(LATEST)
+                                        ? one.state() != StoredBackup.State.PARTIAL
+                                        : one.isComplete())
                         .findFirst()
-                        .or(() -> complete.stream().findFirst())
                         .orElseThrow(() ->
                                 new FailedException(
-                                        Phrase.of("restore.choice.none", from.toString())));
+                                        holding.isEmpty()
+                                                ? Phrase.of("restore.choice.none", from.toString())
+                                                : Phrase.of(
+                                                        "restore.choice.flawed",
+                                                        holding.getFirst().id(),
+                                                        holding.getFirst().state().words())));
         return new BackupChoice(chosen, all.subList(0, all.indexOf(chosen)));
     }
 

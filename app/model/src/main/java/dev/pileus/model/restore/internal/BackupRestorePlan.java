@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /// @param restored the instances and volumes of this run and of interrupted ones
 record BackupRestorePlan(
         StoredBackup backup,
+        Phrase target,
         List<Step> steps,
         Set<Step> essential,
         List<Omitted> omitted,
@@ -50,7 +51,8 @@ record BackupRestorePlan(
                 backup.id(),
                 backup.manifest().orElseThrow().cluster().name(),
                 new Phrase.FullMoment(backup.startedAt()),
-                restored.size());
+                restored.size(),
+                target);
     }
 
     @Override
@@ -133,7 +135,7 @@ record BackupRestorePlan(
         return Optional.of(
                 new Remark(
                         Tone.CAUTION,
-                        Phrase.of("restore.plan.rest", done.size(), steps.size()),
+                        Phrase.of("restore.plan.rest", done.size(), steps.size(), backup.id()),
                         open.isEmpty()
                                 ? Phrase.verbatim("")
                                 : Phrase.of(
@@ -146,7 +148,7 @@ record BackupRestorePlan(
         try (var _ = backup.hold()) {
             outcome = StepPlan.super.run(permit, progress);
         }
-        if (outcome.isDone() && omitted.isEmpty()) {
+        if (outcome.isDone()) {
             restored.forEach(journal::forget);
         }
         if (omitted.isEmpty()) {

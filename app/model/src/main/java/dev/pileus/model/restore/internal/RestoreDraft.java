@@ -86,7 +86,10 @@ final class RestoreDraft {
     }
 
     BackupRestorePlan plan(
-            StoredBackup backup, RestoreSelection selection, RestoreJournal journal) {
+            StoredBackup backup,
+            Phrase target,
+            RestoreSelection selection,
+            RestoreJournal journal) {
         if (!omitted.isEmpty() && (steps.isEmpty() || selection.isSingle())) {
             add(
                     new Remark(
@@ -94,9 +97,12 @@ final class RestoreDraft {
                             Phrase.of("restore.nothing"),
                             omitted.getFirst().sentence()));
             steps.clear();
+        } else if (steps.isEmpty()) {
+            add(Remark.danger("restore.nothing"));
         }
         return new BackupRestorePlan(
                 backup,
+                target,
                 steps.values().stream().flatMap(List::stream).toList(),
                 steps.entrySet().stream()
                         .filter(one -> one.getKey().isEssential())

@@ -146,7 +146,16 @@ public final class RestorePlanner {
                     .addAll();
             addDoubts(scope, request.selection(), draft);
         }
-        return draft.plan(backup, request.selection(), target.journal());
+        var image = target.image();
+        var hosts =
+                image.members().isEmpty()
+                        ? List.of(image.server().environment().serverName())
+                        : image.memberNames();
+        return draft.plan(
+                backup,
+                Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
+                request.selection(),
+                target.journal());
     }
 
     private RestoreScope scope(RestoreSelection selection) {

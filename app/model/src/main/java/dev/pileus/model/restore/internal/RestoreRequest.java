@@ -7,6 +7,7 @@ package dev.pileus.model.restore.internal;
 public record RestoreRequest(
         RestoreSelection selection, RestoreMapping mapping, String newName, boolean starts) {
     public RestoreRequest {
+        newName = newName.equals(selection.name()) ? "" : newName;
         if (!newName.isEmpty() && !selection.isSingle()) {
             throw new IllegalArgumentException("Only one instance or volume can get a new name");
         }

@@ -36,6 +36,19 @@ class BackupChoiceTest {
     }
 
     @Test
+    void neverTakesANarrowBackupInPlaceOfAnIncompleteOne() throws IOException {
+        sample.scope = new BackupScope(List.of("shop"), List.of());
+        write(OLDER);
+        sample.scope = BackupScope.EVERYTHING;
+        sample.omissions.add(new BackupOmission(BackupOmission.Reason.UNREACHABLE, "m2", ""));
+        write(NEWER + "-incomplete");
+
+        assertThatThrownBy(() -> choose("", ""))
+                .hasMessageContainingAll("restore.choice.flawed", NEWER);
+        assertThat(choose("latest", "").backup().id()).isEqualTo(NEWER);
+    }
+
+    @Test
     void needsAChoiceBetweenClusters() throws IOException {
         write(OLDER);
         sample.cluster = "new";
