@@ -219,7 +219,7 @@ final class ArchiveSteps {
         if (!begun && !admits(title, check.add(source, target, own, item.bytes()))) {
             return;
         }
-        check.importRefusal(source, target).ifPresent(draft::add);
+        check.importCaution(source, target).ifPresent(draft::add);
         own.added().keySet().stream()
                 .sorted()
                 .forEach(device ->

@@ -146,7 +146,7 @@ public final class TargetCheck {
     }
 
     /// Warns that the server may refuse an archive in a project that would admit the instance.
-    public Optional<Remark> importRefusal(Instance source, ImportTarget target) {
+    public Optional<Remark> importCaution(Instance source, ImportTarget target) {
         return definitions
                 .project(target.project())
                 .flatMap(project ->

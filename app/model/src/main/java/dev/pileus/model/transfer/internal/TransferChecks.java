@@ -164,7 +164,7 @@ final class TransferChecks {
         var check = new TargetCheck(image, image.definitions(), target.volumes());
         check.useSpace(target.standaloneSpace());
         if (survey.mode() == Mode.ARCHIVE) {
-            check.importRefusal(instance, survey.place()).ifPresent(obstacles::add);
+            check.importCaution(instance, survey.place()).ifPresent(cautions::add);
         }
         check.add(instance, survey.place(), survey.rewrite(), isNew ? survey.bytes() : 0)
                 .forEach(remark ->
