@@ -130,7 +130,7 @@ class RestoreDrillIT {
                 profile create small
                 profile set small limits.processes=200 user.mode=0660
                 project create shop -c features.images=false -c limits.instances=1
-                profile set default security.privileged=true --project shop
+                profile set default security.idmap.isolated=true --project shop
                 profile device add default root disk path=/ pool=default --project shop
                 storage volume create default files user.owner=web --target m2
                 storage volume create default rows --target THIRD --project shop
@@ -159,6 +159,9 @@ class RestoreDrillIT {
     private static void assertFiles(RestoreSite site) {
         assertThat(site.client("exec web -- cat /page /files/upload")).isEqualTo("page\nupload");
         assertThat(site.client("exec db --project shop -- cat /rows/table")).isEqualTo("rows");
+        assertThat(site.client("exec db --project shop -- ls -ln /rows/table /bin/busybox").lines())
+                .hasSize(2)
+                .allMatch(line -> line.matches("\\S+ +1 0 +0 .*"));
         assertThat(
                         site.client(
                                 """
