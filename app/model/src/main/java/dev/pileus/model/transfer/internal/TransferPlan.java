@@ -102,7 +102,7 @@ public record TransferPlan(
 
     @Override
     public String effectHead() {
-        return "transfer.details";
+        return "plan.details";
     }
 
     @Override

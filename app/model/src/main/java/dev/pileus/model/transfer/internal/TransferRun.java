@@ -143,7 +143,7 @@ final class TransferRun {
             return;
         }
         new ServerMigration(survey, source, target, progress).run();
-        if (survey.earlier().isPresent()) {
+        if (!survey.moves()) {
             var now = target.instances().get(copy.project(), copy.name());
             OperationWaiter.finish(
                     target,

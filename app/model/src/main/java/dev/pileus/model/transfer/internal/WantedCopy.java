@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
-import dev.pileus.model.transfer.internal.TransferOptions.Mode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,13 +36,16 @@ record WantedCopy(TransferSurvey survey) {
                 false);
     }
 
-    /// Returns the update that completes a refresh, in which servers only replace the files. The
-    /// copy keeps its own volatile keys.
+    /// Returns the update that marks a copy and completes a refresh, in which servers only replace
+    /// the files. The copy keeps its own volatile keys.
     InstanceUpdate update(Instance copy) {
         var wanted = definition();
         var config = new TreeMap<>(copy.config());
         config.keySet().removeIf(key -> !isVolatile(key));
         config.putAll(wanted.config());
+        var lastStart =
+                survey.earlier().map(one -> one.instance().lastUsedAt()).orElse(Instant.EPOCH);
+        config.put(CopyMarker.KEY, CopyMarker.value(survey.instance(), copy, lastStart));
         return new InstanceUpdate(
                 wanted.architecture(),
                 config,
@@ -62,13 +64,7 @@ record WantedCopy(TransferSurvey survey) {
                         isVolatile(key)
                                 && !OF_DISK.matcher(key).matches()
                                 && !(survey.moves() && OF_IDENTITY.matcher(key).matches()));
-        if (!survey.moves() && survey.mode() != Mode.ARCHIVE) {
-            var lastStart =
-                    survey.earlier().map(one -> one.instance().lastUsedAt()).orElse(Instant.EPOCH);
-            config.put(
-                    CopyMarker.KEY,
-                    CopyMarker.value(survey.instance(), survey.options().copy(), lastStart));
-        }
+        config.remove(CopyMarker.KEY);
         return config;
     }
 

@@ -48,15 +48,15 @@ class TransferChecksTest {
                         cluster().unread(Part.INSTANCES, "timeout"),
                         "b cannot be checked"),
                 Arguments.of(Kind.REFRESH, WEB, cluster().stopped("m1", "web"), "not marked"),
-                Arguments.of(Kind.REFRESH, WEB, marked("1 u2 default/web 0"), "not marked"),
-                Arguments.of(Kind.REFRESH, WEB, marked("1 u1 default/web2 0"), "not marked"),
-                Arguments.of(Kind.REFRESH, WEB, marked("2 u1 default/web 0"), "not marked"));
+                Arguments.of(Kind.REFRESH, WEB, marked("1 u2 default/web 0 0"), "not marked"),
+                Arguments.of(Kind.REFRESH, WEB, marked("1 u1 default/web2 0 0"), "not marked"),
+                Arguments.of(Kind.REFRESH, WEB, marked("2 u1 default/web 0 0"), "not marked"));
     }
 
     @ParameterizedTest
     @MethodSource("obstacles")
     void refuses(Kind kind, Guest original, Scene target, String reason) {
-        var harmless = kind == Kind.REFRESH ? marked("1 u1 default/web 0") : cluster();
+        var harmless = kind == Kind.REFRESH ? marked("1 u1 default/web 0 0") : cluster();
         assertThat(text(plan(kind, WEB, harmless).obstacles())).doesNotContain(reason);
         assertThat(text(plan(kind, original, target).obstacles())).contains(reason);
     }
@@ -69,6 +69,12 @@ class TransferChecksTest {
                         WEB.device("data", "type=disk", "pool=local", "source=v"),
                         cluster());
         assertThat(plan.losses()).contains(Phrase.of("transfer.disks.consent", "data"));
+    }
+
+    @Test
+    void asksBeforeOverwritingACopyThatWasRecreated() {
+        assertThat(plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 0")).losses()).isEmpty();
+        assertThat(plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 5")).losses()).hasSize(1);
     }
 
     @Test
