@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
@@ -97,9 +98,10 @@ final class CopyCommand extends ConsoleCommand {
             throw new CommandFailure(Phrase.of("transfer.oneKind"), CommandFailure.USAGE);
         }
         try (var cluster = connect.open(invocation)) {
-            var plan = plan(cluster, invocation);
-            var messages = invocation.messages();
-            PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+            var image = ClusterReading.fresh(cluster, invocation);
+            var plan = plan(cluster, image, invocation);
+
+            PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
             invocation.println("");
             var consent = Consent.to(plan).onProduction();
             ApplyCommand.refuse(
@@ -115,12 +117,12 @@ final class CopyCommand extends ConsoleCommand {
         }
     }
 
-    private TransferPlan plan(ConnectedCluster cluster, Invocation invocation)
+    private TransferPlan plan(ConnectedCluster cluster, ClusterImage image, Invocation invocation)
             throws InterruptedException {
         var saved =
                 ConnectOptions.found(invocation, cluster.connector(), Objects.requireNonNull(to))
                         .connection();
-        var image = ClusterReading.fresh(cluster, invocation);
+
         ClusterReading.require(image, Part.INSTANCES);
         var key = new InstanceKey(project, instance);
         if (image.instance(key).isEmpty()) {

@@ -6,9 +6,11 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -44,6 +46,11 @@ public record TransferPlan(
     @Override
     public boolean isDestructive() {
         return survey.moves() || survey.earlier().isPresent();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return survey.moves() ? List.of(DataIdentity.of(survey.instance())) : List.of();
     }
 
     /// Returns the confirmation that a target marked as production needs.
