@@ -161,6 +161,10 @@ final class TransferChecks {
                         Part.POOLS,
                         Part.NETWORKS)
                 .forEach(part -> requireRead(target.name(), image, part));
+        image.member(survey.place().member())
+                .flatMap(Doubt::about)
+                .filter(Doubt.JustSilent.class::isInstance)
+                .ifPresent(doubt -> refuseFor(target.name(), doubt));
         var check = new TargetCheck(image, image.definitions(), target.volumes());
         check.useSpace(target.standaloneSpace());
         if (survey.mode() == Mode.ARCHIVE) {
@@ -195,10 +199,11 @@ final class TransferChecks {
     }
 
     private void requireRead(String name, ClusterImage cluster, Part part) {
-        Doubt.about(cluster, part)
-                .ifPresent(doubt ->
-                        obstacles.add(
-                                Remark.danger("transfer.unread", name, DoubtTexts.of(doubt))));
+        Doubt.about(cluster, part).ifPresent(doubt -> refuseFor(name, doubt));
+    }
+
+    private void refuseFor(String cluster, Doubt doubt) {
+        obstacles.add(Remark.danger("transfer.unread", cluster, DoubtTexts.of(doubt)));
     }
 
     private static Optional<Profile> profile(ClusterImage image, String project, String name) {
