@@ -170,11 +170,16 @@ class RestoreIT {
             cluster.startNewcomer("solo");
             var solo = new RestoreSite(cluster, "solo", directory);
             solo.restore(0, "--yes");
+            solo.client("delete job --project team\nproject delete team");
+            solo.restore(0, "--project team --yes");
+            solo.restore(0, "--volume disk/setup@m1 --name second --yes");
+            solo.restore(2, "--project= --yes");
 
             assertThat(solo.settings(compared)).isEqualTo(before);
             assertThat(solo.client("storage get disk source"))
                     .startsWith(cluster.member("solo").stateDir().toString());
-            assertThat(solo.client("storage volume show disk setup")).contains("content_type: iso");
+            assertThat(solo.client("storage volume show disk second"))
+                    .contains("content_type: iso");
             assertThat(solo.restore(4, "--yes")).doesNotContain("differs");
         }
     }
