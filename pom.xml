@@ -41,6 +41,9 @@
     <!-- the JUnit tags of the integration tests that ./pileus test runs without options; see DefaultRun -->
     <default.tests>default</default.tests>
     <integration.tags/>
+    <unit.tags/>
+    <!-- a pattern of the sources that Error Prone leaves out -->
+    <unanalysed.sources>none</unanalysed.sources>
     <!-- programs set it to target/app and name the dependency plugin: one folder for the class path -->
     <jar.folder>${project.build.directory}</jar.folder>
 
@@ -602,7 +605,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pileus -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CustomInitializerAnnotations=javafx.fxml.FXML -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,org.junit.jupiter.api.io.TempDir</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${unanalysed.sources} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pileus -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CustomInitializerAnnotations=javafx.fxml.FXML -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,org.junit.jupiter.api.io.TempDir</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -639,6 +642,7 @@
           <trimStackTrace>true</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <skipTests>${skip.unit}</skipTests>
+          <groups>${unit.tags}</groups>
           <systemPropertyVariables>
             <jdk.tls.server.cipherSuites>${test.ciphers}</jdk.tls.server.cipherSuites>
             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
@@ -675,6 +679,8 @@
     <profile>
       <id>default-tests</id>
       <properties>
+        <unanalysed.sources>.*/src/test/java/.*</unanalysed.sources>
+        <unit.tags>!slow</unit.tags>
         <integration.tags>${default.tests}</integration.tags>
       </properties>
     </profile>
@@ -682,6 +688,7 @@
     <profile>
       <id>other-tests</id>
       <properties>
+        <unit.tags>slow</unit.tags>
         <integration.tags>!(${default.tests})</integration.tags>
       </properties>
     </profile>

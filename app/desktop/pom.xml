@@ -12,8 +12,8 @@
 
   <properties>
     <jar.folder>${project.build.directory}/app</jar.folder>
-    <!-- also every window test that needs no cluster -->
-    <default.tests>default | !cluster</default.tests>
+    <!-- also every window test that needs no cluster and is not slow -->
+    <default.tests>default | !(cluster | slow)</default.tests>
   </properties>
 
   <dependencies>

@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The Backups view on folders that another computer has written.
 @ExtendWith(Desktop.class)
+@Slow
 class BackupFoldersIT {
     @TempDir private Path settings;
     @TempDir private Path folder;

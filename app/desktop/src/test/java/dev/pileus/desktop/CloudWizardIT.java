@@ -12,6 +12,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cloud.DiskUses.Use;
 import dev.pileus.model.cloud.FakeLan;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The wizard with servers in memory. No build reaches its end here, so nothing is connected to.
 @ExtendWith(Desktop.class)
+@Slow
 class CloudWizardIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -8,6 +8,7 @@ import dev.pileus.desktop.clustersettings.SettingsTab;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The cluster settings on a server whose answers the test decides.
 @ExtendWith(Desktop.class)
+@Slow
 class ClusterSettingsViewIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -9,6 +9,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,6 +52,7 @@ class ConsoleIT {
     @EnumSource(
             value = View.Place.class,
             names = {"MEMBERS", "INSTANCES", "GROUPS", "CERTIFICATES", "OPERATIONS", "WARNINGS"})
+    @Slow
     void everyTableHasItsPicture(View.Place place) {
         var name = place.name().toLowerCase(Locale.ROOT);
         try (var console = SampleConsole.open(settings, LIGHT)) {

@@ -7,6 +7,7 @@ import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// No name or heading is cut, in either language, in a small and in a usual window.
 @ExtendWith(Desktop.class)
+@Slow
 class CutTextsIT {
     private static final List<Entity> PAGES =
             List.of(

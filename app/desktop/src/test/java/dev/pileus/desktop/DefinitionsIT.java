@@ -47,7 +47,6 @@ class DefinitionsIT {
     }
 
     @Test
-    @DefaultRun
     void poolsAreCreatedPerMemberOnPileus(PileusCluster pileus) throws Exception {
         poolsAreCreatedPerMember(pileus);
     }

@@ -54,7 +54,6 @@ class InstancesIT {
     }
 
     @Test
-    @DefaultRun
     void instancesOnPileus(PileusCluster pileus) throws Exception {
         instances(pileus);
     }

@@ -46,7 +46,6 @@ class MembershipIT {
     }
 
     @Test
-    @DefaultRun
     void comesAndGoesOnPileus(PileusCluster pileus) throws Exception {
         comesAndGoes(pileus);
     }

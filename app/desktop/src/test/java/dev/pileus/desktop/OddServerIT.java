@@ -12,6 +12,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import tools.jackson.core.type.TypeReference;
 /// The window on servers that answer as no real one does (yet): it shows what can be shown, in the
 /// server's own words where it knows none, and nothing breaks.
 @ExtendWith(Desktop.class)
+@Slow
 class OddServerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MANY_MEMBERS = 1_000;

@@ -9,6 +9,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The scriptlet editor, on a mock server.
 @ExtendWith(Desktop.class)
+@Slow
 class ScriptletEditorIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String HEAD = "def instance_placement(request, candidate_members):";

@@ -7,6 +7,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.placement.ScriptletProblem;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Map;
 import javafx.geometry.Point2D;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Each gesture gets the placement scriptlet's answer, although it cannot run on the FX thread.
 @ExtendWith(Desktop.class)
+@Slow
 class ScriptletThreadIT {
     private static final String SOURCE =
             "def instance_placement(request, candidate_members):\n  fail('no room')";

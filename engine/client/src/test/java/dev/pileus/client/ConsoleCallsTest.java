@@ -3,6 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,7 @@ class ConsoleCallsTest {
     }
 
     @Test
+    @Slow
     void endsAnIdleChannelWhosePingsStayUnanswered() throws Exception {
         var thaw = new Semaphore(0);
         var frozen =

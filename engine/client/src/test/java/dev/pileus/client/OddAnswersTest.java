@@ -3,6 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.util.Collections;
 import mockwebserver3.MockResponse;
@@ -79,6 +80,7 @@ class OddAnswersTest {
     }
 
     @Test
+    @Slow
     void refusesAnEndlessAnswer() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
         var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
@@ -86,6 +88,7 @@ class OddAnswersTest {
     }
 
     @Test
+    @Slow
     void readsListsOfInstancesThatAreLargerThanOtherAnswersMayBe() {
         var instance = "{\"name\":\"i\",\"description\":\"%s\"}".formatted("x".repeat(3_500));
         server.answersSync("[" + String.join(",", Collections.nCopies(20_000, instance)) + "]");
@@ -93,6 +96,7 @@ class OddAnswersTest {
     }
 
     @Test
+    @Slow
     void refusesAnEndlessListOfInstances() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
         var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().urls());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Failure.Unreachable;
 import dev.pileus.client.Failure.Unreachable.Reason;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Nobody there, nobody who answers, or the wrong one: told apart, and never waited for without
 /// end.
 @Timeout(30)
+@Slow
 class SilenceTest {
     private static final String GREETING = "SSH-2.0-OpenSSH_9.2\r\n";
     private static final Timeouts SHORT =

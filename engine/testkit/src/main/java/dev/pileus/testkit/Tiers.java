@@ -9,5 +9,8 @@ final class Tiers {
     /// The tag of tests that need a real cluster.
     static final String CLUSTER = "cluster";
 
+    /// The tag of [Slow].
+    static final String SLOW = "slow";
+
     private Tiers() {}
 }

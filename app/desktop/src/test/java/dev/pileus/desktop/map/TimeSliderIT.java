@@ -23,6 +23,7 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.timeline.TimelineTrack;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// The time slider on a day of the sample cluster, recorded in a real history file.
 @ExtendWith(Desktop.class)
+@Slow
 class TimeSliderIT {
     private static final Instant EVENING = Instant.parse("2026-11-19T16:00:00Z");
     private static final Instant CLOSED = Instant.parse("2026-11-19T19:00:00Z");

@@ -20,6 +20,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Desktop.class)
 @SuppressWarnings("NullAway.Init") // each test opens the window in the size that it needs
+@Slow
 class RollingViewIT {
     private static final Hold OVERDUE =
             new Hold(

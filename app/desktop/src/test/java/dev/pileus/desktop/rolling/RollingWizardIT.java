@@ -15,6 +15,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
 @SuppressWarnings("NullAway.Init") // each test opens the window in the size that it needs
+@Slow
 class RollingWizardIT {
     @TempDir static Path settings;
 

@@ -12,6 +12,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tables in the window, used with mouse and keyboard.
 @ExtendWith(Desktop.class)
+@Slow
 class TableIT {
     @TempDir private static Path settings;
 

@@ -13,6 +13,7 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.testkit.Slow;
 import dev.pileus.testkit.StandInProvider;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class LoginsTest {
     @TempDir Path home;
     private final StandInProvider provider = StandInProvider.start();

@@ -19,6 +19,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -136,6 +137,7 @@ class ScriptletTrialTest {
     }
 
     @Test
+    @Slow
     void stopsAnEndlessScriptletAndSaysThatIncusWouldNot() {
         var incus = image(scene(Software.INCUS_NEWEST), "");
         var source = script("for i in range(1 << 60):", "    get_instances_count()");

@@ -32,6 +32,7 @@ import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Marks and plans on answers recorded from Incus 7. `web` has 198.51.100.2 on `ovn0`, whose ACL
 /// `a` allows the TCP ports 80 and 443.
+@Slow
 class PublishedPortsTest {
     private static final ForwardKind KIND = ForwardKind.INSTANCE;
     private static final ForwardKind.Id FORWARD =

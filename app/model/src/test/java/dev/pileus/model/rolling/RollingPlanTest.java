@@ -7,6 +7,7 @@ import dev.pileus.model.plan.Software;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -112,6 +113,7 @@ class RollingPlanTest {
     }
 
     @Test
+    @Slow
     void plansAThousandMembers() {
         var names = IntStream.range(0, 1000).mapToObj(number -> "m" + number).toList();
         var large = Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new));

@@ -11,6 +11,7 @@ import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.testkit.Slow;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Kills the console at every save, before and after the file is written.
+@Slow
 class RunResumeTest {
 
     @ParameterizedTest

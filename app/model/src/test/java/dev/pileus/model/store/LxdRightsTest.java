@@ -20,6 +20,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.testkit.Slow;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Permissions are written as `TYPE URL ENTITLEMENT`, with the URL below `/1.0`.
+@Slow
 class LxdRightsTest {
     private static final String CURRENT = "/1.0/auth/identities/current";
     private static final InstanceKey WEB = new InstanceKey("blue", "web");

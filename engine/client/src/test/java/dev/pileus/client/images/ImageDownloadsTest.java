@@ -7,6 +7,7 @@ import dev.pileus.api.NewImage;
 import dev.pileus.client.images.ImageDownloads.Route;
 import dev.pileus.testkit.ImageProxy;
 import dev.pileus.testkit.ImageServer;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ class ImageDownloadsTest {
     }
 
     @Test
+    @Slow
     void readsACatalogOfFiftyMegabytes() throws IOException {
         var file = tree.resolve("streams/v1/images.json");
         var parts = Files.readString(file).split("\"versions\":\\{", 2);

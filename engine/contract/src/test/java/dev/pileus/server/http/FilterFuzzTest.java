@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
+import dev.pileus.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 
+@Slow
 class FilterFuzzTest {
     private static final JsonNode OBJECT =
             Json.mapper()

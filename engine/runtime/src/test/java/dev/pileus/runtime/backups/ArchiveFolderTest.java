@@ -10,6 +10,7 @@ import dev.pileus.domain.backups.DiskIdMap;
 import dev.pileus.domain.backups.DiskIdMap.Range;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.testkit.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class ArchiveFolderTest {
     private static final String VOLUME = ArchiveKind.VOLUME.current();
     private static final String CAPABILITY = "security.capability";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.domain.instances.files.FileProblem;
+import dev.pileus.testkit.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class GuestCallsTest {
     private final GuestCalls calls = new GuestCalls(Duration.ofSeconds(1));
     private final Semaphore answer = new Semaphore(0);

@@ -10,6 +10,7 @@ import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Real tarballs, packed and unpacked by the host's own programs.
+@Slow
 class ImageFolderTest {
     @TempDir Path temporary;
     private ImageFolder images;

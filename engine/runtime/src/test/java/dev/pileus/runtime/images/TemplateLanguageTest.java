@@ -3,12 +3,14 @@ package dev.pileus.runtime.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class TemplateLanguageTest {
     private static final Map<String, Object> VALUES =
             Map.of(

@@ -12,6 +12,7 @@ import dev.pileus.domain.transfer.Differences.Sender;
 import dev.pileus.runtime.posix.EntryStatus.Timestamp;
 import dev.pileus.runtime.posix.EntryStatus.Version;
 import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.testkit.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class TreeDifferencesTest {
     private static final int NEXT_TO_NOTHING = 500;
 

@@ -18,6 +18,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.PlainQemu;
 import dev.pileus.testkit.RealQemu;
+import dev.pileus.testkit.Slow;
 import dev.pileus.testkit.VirtioGuest;
 import java.io.IOException;
 import java.nio.IntBuffer;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The graphical console against QEMU's SPICE server.
 @RealQemu
 @ExtendWith(Desktop.class)
+@Slow
 class ScreenPaneIT {
     private final SceneRobot robot = new SceneRobot();
     private final Lifetime lifetime = new Lifetime();

@@ -3,6 +3,7 @@ package dev.pileus.desktop.wizards.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Whatever listens there: a clear message, in time, and nothing typed is lost.
 @ExtendWith(Desktop.class)
+@Slow
 class HostileServersIT {
     @TempDir private Path directory;
     private WizardWindow window;

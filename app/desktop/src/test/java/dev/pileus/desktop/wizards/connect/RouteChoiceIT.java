@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
+@Slow
 class RouteChoiceIT {
     @TempDir private Path directory;
 

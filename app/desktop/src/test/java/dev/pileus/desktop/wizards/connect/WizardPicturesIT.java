@@ -12,6 +12,7 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.LockedKeys;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What needs no server, in both looks and languages.
 @ExtendWith(Desktop.class)
+@Slow
 class WizardPicturesIT {
     private static final ClientIdentity SERVER =
             new ClientCertificates(InstantSource.system(), new SecureRandom()).create("server");
