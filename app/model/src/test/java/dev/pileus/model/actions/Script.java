@@ -31,27 +31,28 @@ import mockwebserver3.SocketEffect;
 /// answer at the right moment.
 public final class Script implements AutoCloseable {
     private static final char[] NO_PASSWORD = {};
+    private static final ClientIdentity IDENTITY =
+            new ClientCertificates(InstantSource.system(), new SecureRandom()).create("script");
 
     private final MockWebServer server = new MockWebServer();
     private final Map<String, Deque<MockResponse>> responses = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final ClientIdentity identity =
-            new ClientCertificates(InstantSource.system(), new SecureRandom()).create("script");
 
     public static Script start() throws GeneralSecurityException, IOException {
         var script = new Script();
         script.server.setDispatcher(script.new Prompter());
-        script.server.useHttps(context(script.identity).getSocketFactory());
+        script.server.setServerSocketFactory(new NoDelaySockets());
+        script.server.useHttps(context().getSocketFactory());
         script.server.start(InetAddress.getLoopbackAddress(), 0);
         return script;
     }
 
-    private static SSLContext context(ClientIdentity identity)
-            throws GeneralSecurityException, IOException {
-        var store = KeyStore.getInstance("PKCS12");
+    private static SSLContext context() throws GeneralSecurityException, IOException {
+        // PKCS12 would derive a key from the password, which is slow on purpose.
+        var store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        var chain = identity.chain().toArray(X509Certificate[]::new);
-        store.setKeyEntry("server", identity.key(), NO_PASSWORD, chain);
+        var chain = IDENTITY.chain().toArray(X509Certificate[]::new);
+        store.setKeyEntry("server", IDENTITY.key(), NO_PASSWORD, chain);
         var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, NO_PASSWORD);
         var context = SSLContext.getInstance("TLS");
@@ -61,8 +62,8 @@ public final class Script implements AutoCloseable {
 
     public ServerClient client() {
         var endpoint = new Endpoint.Https("127.0.0.1", server.getPort());
-        var trust = ServerTrust.pinned(identity.fingerprint());
-        return ServerClient.open(ClientSettings.https(List.of(endpoint), trust, identity));
+        var trust = ServerTrust.pinned(IDENTITY.fingerprint());
+        return ServerClient.open(ClientSettings.https(List.of(endpoint), trust, IDENTITY));
     }
 
     /// Takes requests for the path and breaks the connection, so many times.

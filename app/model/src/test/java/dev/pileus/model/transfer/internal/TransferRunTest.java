@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchRuntimeException;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.client.ServerClient;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
@@ -36,6 +37,8 @@ class TransferRunTest {
 
     private final Script source = server(PATH);
     private final Script target = server("/1.0/instances").refuses("GET " + PATH, 404, "Not found");
+    private final ServerClient sourceClient = source.client();
+    private final ServerClient targetClient = target.client();
 
     /// What the servers begin to answer before each stage.
     private final Map<Stage, Runnable> before =
@@ -50,6 +53,8 @@ class TransferRunTest {
 
     @AfterEach
     void close() {
+        sourceClient.close();
+        targetClient.close();
         source.close();
         target.close();
     }
@@ -96,8 +101,8 @@ class TransferRunTest {
                 .answers(PATH + "/backups/export-ID/export", "{}");
         var survey = survey(Kind.MOVE, STOPPED, cluster(), folder);
         assertThat(
-                        catchRuntimeException(() ->
-                                ArchiveCopy.run(survey, source.client(), target.client(), _ -> {})))
+                        catchRuntimeException(
+                                () -> ArchiveCopy.run(survey, sourceClient, targetClient, _ -> {})))
                 .hasMessageContaining("backup.truncated");
         assertThat(target.requests()).isEmpty();
         assertThat(folder).isEmptyDirectory();
@@ -120,8 +125,8 @@ class TransferRunTest {
         var run =
                 new TransferRun(
                         survey(Kind.MOVE, RUNNING, cluster()),
-                        source.client(),
-                        target.client(),
+                        sourceClient,
+                        targetClient,
                         new SendProgress(silent, ""));
         return text(
                 run.supervise(
@@ -130,7 +135,7 @@ class TransferRunTest {
                                             catchRuntimeException(() -> {
                                                 for (var stage : Stage.values()) {
                                                     before.getOrDefault(stage, () -> {}).run();
-                                                    stage.run(source.client());
+                                                    stage.run(sourceClient);
                                                 }
                                             });
                                     return PlannedChange.Outcome.failed(
