@@ -1,6 +1,9 @@
 package dev.pileus.model.restore.internal;
 
+import dev.pileus.api.Flags;
+import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.plan.internal.start.ProxyListener;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.InstanceKey;
@@ -12,7 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Finds the MAC addresses, static IP addresses and listen ports that two instances would share.
+/// Finds the MAC addresses, static IP addresses and listen ports that two instances would share,
+/// and static addresses that do not fit their network.
 final class AddressConflicts {
     /// An address, and the network within which it must be unique; empty for a MAC address.
     private record Address(String network, String text) {}
@@ -59,6 +63,39 @@ final class AddressConflicts {
                                             title,
                                             own.text(),
                                             other.owner().key().title())));
+        }
+        return found;
+    }
+
+    /// Returns an obstacle for each static address that a managed network cannot lease. Servers
+    /// refuse these only after the upload.
+    List<Remark> outsideSubnets(ExpandedInstance instance) {
+        var found = new ArrayList<Remark>();
+        var home = definitions.home(instance.key().project(), ProjectFeatures.NETWORKS);
+        for (var nic : DeviceReferences.of(instance.devices()).toList()) {
+            var config =
+                    definitions
+                            .network(home, nic.network())
+                            .filter(_ -> List.of("", "bridged").contains(nic.get("nictype")))
+                            .map(Network::config)
+                            .orElse(Map.of());
+            for (var family : List.of("ipv4", "ipv6")) {
+                var key = family + ".address";
+                var address = nic.get(key);
+                if (IpLiterals.parse(address).isPresent()
+                        && Flags.isOn(config.getOrDefault(family + ".dhcp", "true"))) {
+                    Subnet.parse(config.getOrDefault(key, ""))
+                            .filter(subnet -> !subnet.contains(address))
+                            .map(subnet ->
+                                    Remark.danger(
+                                            "restore.check.subnet",
+                                            address,
+                                            nic.network(),
+                                            subnet.toString(),
+                                            key))
+                            .ifPresent(found::add);
+                }
+            }
         }
         return found;
     }

@@ -226,7 +226,7 @@ final class ArchiveSteps {
                         draft.add(Remark.neutral("restore.note.override", title, device)));
         var restored =
                 attached.stream().filter(PlacedVolume::restored).map(PlacedVolume::target).toList();
-        DeviceReferences.of(own.devices(source.expandedDevices()))
+        DeviceReferences.of(ExpandedInstance.of(source, target, own, planned).devices())
                 .filter(DeviceReferences::needsVolume)
                 .filter(device ->
                         restored.stream()

@@ -59,7 +59,7 @@ public record ConfigRewrite(
     }
 
     /// Adds the mapped devices that an instance had from its profiles, where the target's profiles
-    /// would ignore the mapping.
+    /// would ignore the mapping or leave a volume unattached.
     ConfigRewrite overridingProfiles(
             Instance source, ImportTarget target, ClusterDefinitions definitions) {
         var expected = ExpandedInstance.of(source, target, this, definitions).devices();
@@ -71,11 +71,26 @@ public record ConfigRewrite(
                     boolean follows =
                             given.network().equals(wanted.network())
                                     && given.pool().equals(wanted.pool());
-                    if (!follows && !wanted.isRoot() && !wanted.keys().equals(original)) {
+                    boolean mapped = !wanted.isRoot() && !wanted.keys().equals(original);
+                    if ((mapped && !follows) || lacksVolume(expected, name, wanted)) {
                         overrides.put(name, wanted.keys());
                     }
                 });
         return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity);
+    }
+
+    /// Returns whether no device attaches the volume of a disk, and no other device has its path.
+    private static boolean lacksVolume(
+            Map<String, Map<String, String>> devices, String name, DeviceReferences disk) {
+        var others = new TreeMap<>(devices);
+        others.remove(name);
+        return disk.needsVolume()
+                && DeviceReferences.of(devices)
+                        .noneMatch(one ->
+                                one.pool().equals(disk.pool())
+                                        && one.get("source").equals(disk.get("source")))
+                && others.values().stream()
+                        .noneMatch(one -> disk.get("path").equals(one.get("path")));
     }
 
     String pool(String name) {

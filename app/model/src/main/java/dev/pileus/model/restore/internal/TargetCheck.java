@@ -45,6 +45,7 @@ public final class TargetCheck {
     private final ClusterDefinitions definitions;
     private final Set<Entity.Volume> volumes;
     private final AddressConflicts addresses;
+    private final ExternalDisks disks = new ExternalDisks();
     private final Availability.Lookup availability;
     private final Set<String> online;
     private final Map<String, List<ExpandedInstance>> byProject = new HashMap<>();
@@ -63,7 +64,9 @@ public final class TargetCheck {
         addresses = new AddressConflicts(definitions);
         availability = new Availability.Lookup(image);
         online = Set.copyOf(ImportPlan.members(image));
-        image.instances().stream().map(ExpandedInstance::of).forEach(this::count);
+        var present = image.instances().stream().map(ExpandedInstance::of).toList();
+        present.forEach(this::count);
+        present.forEach(disks::add);
     }
 
     /// Lists the custom volumes of a cluster; blocks. Only those of one cluster member have a
@@ -137,7 +140,9 @@ public final class TargetCheck {
         rewrite.keys()
                 .losses(target.key().title(), "instance", source.config())
                 .ifPresent(found::add);
+        found.addAll(disks.of(instance));
         found.addAll(addresses.of(instance));
+        found.addAll(addresses.outsideSubnets(instance));
         if (found.stream().noneMatch(TargetCheck::isObstacle)) {
             count(instance);
             reserved.merge(place(target.pool(), target.member()), bytes, Long::sum);
@@ -273,13 +278,7 @@ public final class TargetCheck {
                             device.volume(),
                             VolumeChange.place(device.pool(), target.member())));
         }
-        if (device.type().equals("disk")
-                && device.pool().isEmpty()
-                && device.get("source").startsWith("/")) {
-            return Optional.of(
-                    Remark.caution(
-                            "restore.check.hostPath", target.key().title(), device.get("source")));
-        }
+
         return Optional.empty();
     }
 

@@ -151,8 +151,70 @@ class RestorePlannerTest {
                 .contains(
                         "00:16:3e:00:00:01, which renamed",
                         "10.0.0.5, which renamed",
+                        "refuse to start either",
                         "tcp:0.0.0.0:80, as renamed",
                         "overlaps that of br0");
+    }
+
+    @Test
+    void attachesAVolumeThatTheExistingProfileLacks() {
+        backup.addInheriting(DB).volume("data", "m2");
+        profiles.add(new Profile("default", "", Map.of(), Map.of(), List.of(), "default"));
+
+        assertThat(texts(plan().cautions())).contains("db will get its own device data");
+        assertThat(plan().acknowledgement()).isEmpty();
+    }
+
+    @Test
+    void asksBeforeAnExistingProfileAttachesALiveVolume() {
+        backup.addInheriting(DB).volume("data", "m2");
+        backup.presentVolumes.add(new Entity.Volume("local", "default", "live", "m2"));
+        var disk = Map.of("type", "disk", "pool", "local", "source", "live", "path", "/data");
+        profiles.add(
+                new Profile("default", "", Map.of(), Map.of("new", disk), List.of(), "default"));
+
+        assertThat(texts(plan().cautions()))
+                .contains("existing volume live")
+                .doesNotContain("own device");
+        assertThat(plan().acknowledgement()).isPresent();
+    }
+
+    @Test
+    void warnsOfDisksOutsideThePoolsThatAreInUse() {
+        UnaryOperator<Guest> attached =
+                guest ->
+                        guest.device("a", "type=disk", "source=/srv")
+                                .device("b", "type=disk", "source=ceph:rbd/x");
+        backup.add(attached.apply(WEB)).add(attached.apply(Guest.stopped("far").on("m2")));
+        assertThat(texts(plan().cautions()))
+                .contains("web will attach ceph:rbd/x")
+                .doesNotContain("uses too");
+
+        scene.add(attached.apply(Guest.running("live").on("m1")));
+        assertThat(texts(plan().cautions()))
+                .contains(
+                        "web will be able to write to /srv, which live",
+                        "far will need /srv",
+                        "far will be able to write to ceph:rbd/x, which live");
+    }
+
+    @Test
+    void leavesOutAStaticAddressThatTheExistingNetworkCannotLease() {
+        networks.add(bridge("br0"));
+        var address = "ipv4.address=10.7.0.5";
+        backup.add(WEB.device("eth0", "type=nic", "network=br0", address))
+                .add(
+                        Guest.stopped("routed")
+                                .on("m1")
+                                .device(
+                                        "eth0",
+                                        "type=nic",
+                                        "nictype=routed",
+                                        "parent=br0",
+                                        address));
+
+        assertThat(omitted()).startsWith("web: The address 10.7.0.5 is outside network br0");
+        assertThat(targets()).extracting(ImportTarget::name).containsExactly("routed");
     }
 
     @Test

@@ -56,6 +56,18 @@ final class SampleBackup {
         json.set("config", json.get("expanded_config"));
         json.set("devices", json.get("expanded_devices"));
         json.putArray("profiles");
+        return add(json);
+    }
+
+    /// Adds an instance whose devices all come from the profile `default`.
+    SampleBackup addInheriting(Guest guest) {
+        ObjectNode json = Json.mapper().valueToTree(guest.instance());
+        json.putObject("devices");
+        json.putArray("profiles").add("default");
+        return add(json);
+    }
+
+    private SampleBackup add(ObjectNode json) {
         var one = Json.mapper().treeToValue(json, Instance.class);
         items.add(
                 new BackupItem(
