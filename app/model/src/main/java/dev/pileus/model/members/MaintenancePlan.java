@@ -49,8 +49,8 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
                 sheet.rows(),
                 sheet.nothing(),
                 sheet.after(),
-                sheet.remarks(),
-                sheet.commands(),
+                withDomain(sheet.remarks()),
+                withDomainCommand(sheet.commands()),
                 sheet.approval());
     }
 
@@ -70,7 +70,29 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public List<Remark> cautions() {
-        return MaintenanceTexts.cautions(plan);
+        return withDomain(MaintenanceTexts.cautions(plan));
+    }
+
+    private boolean changesDomain() {
+        return !domain.isEmpty() && plan.canRun();
+    }
+
+    private List<Remark> withDomain(List<Remark> remarks) {
+        var moved = Remark.caution("plan.caution.domain", plan.member(), domain);
+        return changesDomain()
+                ? Stream.concat(remarks.stream(), Stream.of(moved)).toList()
+                : remarks;
+    }
+
+    private String withDomainCommand(String following) {
+        if (!changesDomain()) {
+            return following;
+        }
+        var change =
+                commands.isLxc()
+                        ? commands.cluster("edit", plan.member())
+                        : commands.cluster("set", plan.member(), "-p", "failure_domain=" + domain);
+        return change + "\n" + following;
     }
 
     @Override

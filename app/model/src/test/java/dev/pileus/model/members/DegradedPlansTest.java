@@ -361,4 +361,19 @@ class DegradedPlansTest {
                 .map(ENGLISH::text)
                 .collect(Collectors.joining(" "));
     }
+
+    @Test
+    void aRestoreIntoAnotherFailureDomainSaysSo() {
+        var inPlace = restore(three().status("Evacuated", "m3"), "m3");
+        var moved = new MaintenancePlan(inPlace.plan(), COMMANDS, "rack-z");
+        var caution = Remark.caution("plan.caution.domain", "m3", "rack-z");
+
+        assertThat(inPlace.cautions()).isEmpty();
+        assertThat(moved.cautions()).containsExactly(caution);
+        assertThat(moved.sheet(ENGLISH).remarks()).containsExactly(caution);
+        assertThat(moved.sheet(ENGLISH).commands().lines())
+                .containsExactly(
+                        "incus cluster set m3 -p failure_domain=rack-z",
+                        "incus cluster restore m3");
+    }
 }
