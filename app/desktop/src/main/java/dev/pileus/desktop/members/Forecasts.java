@@ -19,6 +19,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,17 +120,29 @@ public final class Forecasts {
                 plan.instances().stream()
                         .filter(one -> one.destination() instanceof Destination.NoMemberFits)
                         .count();
-        var stopped =
-                plan.instances().stream()
-                        .filter(one ->
-                                one.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE
-                                        || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE)
-                        .count();
-        var rest =
-                nowhere > 0
-                        ? messages.text("plan.drop.nowhere", nowhere)
-                        : messages.text("plan.drop.stopped", stopped);
+
+        var rest = nowhere > 0 ? messages.text("plan.drop.nowhere", nowhere) : interruptions(plan);
         return messages.text("plan.drop.evacuate", plan.member(), moves(plan.instances()), rest);
+    }
+
+    private String interruptions(EvacuationPlan plan) {
+        var impacts = plan.instances().stream().map(InstanceForecast::meanwhile).toList();
+        int restarted = Collections.frequency(impacts, UserImpact.RESTARTS);
+        int stopped =
+                Collections.frequency(impacts, UserImpact.STOPPED_UNTIL_RESTORE)
+                        + Collections.frequency(impacts, UserImpact.STOPPED_BY_FAILURE);
+        int unsure = Collections.frequency(impacts, UserImpact.NOT_PREDICTABLE);
+        var parts = new ArrayList<String>();
+        if (restarted > 0) {
+            parts.add(messages.text("plan.drop.restarted", restarted));
+        }
+        if (unsure > 0) {
+            parts.add(messages.text("plan.drop.mayStop", unsure));
+        }
+        if (stopped > 0 || parts.isEmpty()) {
+            parts.add(messages.text("plan.drop.stopped", stopped));
+        }
+        return String.join(", ", parts);
     }
 
     private static boolean endsEvacuation(InstanceForecast one) {

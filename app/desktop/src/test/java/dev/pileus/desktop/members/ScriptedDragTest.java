@@ -21,7 +21,7 @@ class ScriptedDragTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "set_target(\"node1\")|2 instances will move (2 → node1)",
+                "set_target(\"node1\")|2 instances will move (2 → node1); 1 will restart, 1 may stop.",
                 "fail()|would fail: the placement scriptlet fails for a",
                 "get_cluster_member_state(\"node1\")|2 instances will move (2 → not predictable)"
             })
