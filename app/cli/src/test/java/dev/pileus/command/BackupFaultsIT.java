@@ -169,9 +169,39 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
         int status = run.waitFor();
         backups.client("delete late");
 
-        assertThat(status).isEqualTo(1);
+        assertThat(status).isZero();
         assertThat(BackupFixture.omissions(backups.latest()))
                 .containsExactly("appeared default/late");
+    }
+
+    @Test
+    void aRenameDuringTheExportGivesAnIncompleteBackup() throws Exception {
+        var run = held("gzip");
+        backups.client("rename web shop");
+        release();
+        int status = run.waitFor();
+        backups.client("rename shop web");
+
+        assertThat(status).isEqualTo(1);
+        assertThat(backups.latest().items()).isEmpty();
+        assertThat(BackupFixture.omissions(backups.latest()))
+                .containsExactly(
+                        "failed default/web", "moved default/web", "appeared default/shop");
+    }
+
+    @Test
+    void aDeletionDuringTheExportLeavesNoArchive() throws Exception {
+        backups.client("project create ci -c features.images=false -c features.profiles=false");
+        backups.client("init " + RealCluster.IMAGE + " job --project ci");
+        var run = held("gzip", "--project=ci");
+        backups.client("delete job --project ci");
+        release();
+        int status = run.waitFor();
+        backups.client("project delete ci");
+
+        assertThat(status).isZero();
+        assertThat(backups.latest().items()).isEmpty();
+        assertThat(BackupFixture.omissions(backups.latest())).containsExactly("deleted ci/job");
     }
 
     @ParameterizedTest
@@ -258,13 +288,11 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     }
 
     /// Starts a run in another process, and returns when its export is halfway.
-    private Process held(String compression) throws IOException {
+    private Process held(String compression, String... more) throws IOException {
+        var arguments = new ArrayList<>(backups.arguments(more));
+        arguments.add("--compression=" + compression);
         Files.writeString(tools.resolve("hold"), "");
-        var run =
-                SeparateCommand.start(
-                        home,
-                        home.resolve("log"),
-                        backups.arguments("--compression=" + compression));
+        var run = SeparateCommand.start(home, home.resolve("log"), arguments);
         processes.add(run);
         await().atMost(TIMEOUT).until(() -> Files.exists(tools.resolve("held")) || !run.isAlive());
         assertThat(run.isAlive()).as(Files.readString(home.resolve("log"))).isTrue();

@@ -1,7 +1,10 @@
 package dev.pileus.model.backup.internal;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
+import dev.pileus.api.StorageVolume;
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -26,13 +29,15 @@ record ArchiveDownload(
         BackupSurvey survey,
         BackupSettings settings,
         BackupDraft draft,
-        StagedExports staged) {
+        StagedExports staged,
+        SurveyReads reads) {
 
     /// Blocks until the archive is on the disk, or leaves no file.
     ///
     /// @param progress receives the bytes downloaded so far
     /// @throws ClientException if a request fails
-    /// @throws FailedException if the archive is truncated or cannot be written
+    /// @throws FailedException if the archive is truncated or cannot be written, or its source is
+    ///   gone
     BackupItem export(BackupCandidate one, LongConsumer progress) {
         var format = one.format(settings);
         DownloadReader<BackupItem> reader =
@@ -72,6 +77,10 @@ record ArchiveDownload(
         try (var output = new DigestOutputStream(OwnerFiles.open(file), digest)) {
             var copying = new CopyingStream(content, output, progress);
             readToEnd(one, copying);
+            if (reads.get(String.join("/", one.source().path()), () -> hasVanished(one))
+                    .orElse(false)) {
+                throw new FailedException(Phrase.of("backup.vanished"));
+            }
             OwnerFiles.sync(file);
             return one.stored(name, copying.count, HexFormat.of().formatHex(digest.digest()));
         } catch (IOException | RuntimeException failed) {
@@ -88,6 +97,33 @@ record ArchiveDownload(
                     serverError(one)
                             .map(Phrase::verbatim)
                             .orElseGet(() -> Phrase.of("backup.truncated")));
+        }
+    }
+
+    /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
+    /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
+    private boolean hasVanished(BackupCandidate one) {
+        var source = one.source();
+        var records = api.collections().at(source.member());
+        try {
+            var now =
+                    one.volume() == null
+                            ? BackupCandidate.of(
+                                    records.get(source.path(), one.project(), Instance.class)
+                                            .value())
+                            : BackupCandidate.of(
+                                    one.project(),
+                                    one.pool(),
+                                    records.get(source.path(), one.project(), StorageVolume.class)
+                                            .value());
+            return !now.identity().equals(one.identity())
+                    || !now.member().equals(one.member())
+                    || !now.pool().equals(one.pool());
+        } catch (ClientException failed) {
+            if (failed.isNotFound()) {
+                return true;
+            }
+            throw failed;
         }
     }
 

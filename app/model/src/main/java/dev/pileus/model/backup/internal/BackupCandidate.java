@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.backup.internal.BackupItem.Kind;
+import dev.pileus.model.change.internal.DataIdentity;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -57,6 +58,16 @@ record BackupCandidate(
     String uuid() {
         var config = volume == null ? Objects.requireNonNull(instance).config() : volume.config();
         return config.getOrDefault("volatile.uuid", "");
+    }
+
+    DataIdentity identity() {
+        return stored("archive", 0, "").identity();
+    }
+
+    /// Returns whether an instance is listed without its devices, since its member has not
+    /// answered.
+    boolean isBare() {
+        return pool.isEmpty();
     }
 
     boolean isIso() {

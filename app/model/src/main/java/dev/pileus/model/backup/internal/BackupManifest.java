@@ -47,6 +47,14 @@ public record BackupManifest(
         return omissions.stream().noneMatch(one -> one.reason().isFault());
     }
 
+    /// Returns whether an archive's source was moved or deleted during the run, which may have
+    /// removed files before the export ended.
+    public boolean mayLackFiles(BackupItem item) {
+        return Stream.of(BackupOmission.Reason.MOVED, BackupOmission.Reason.DELETED)
+                .anyMatch(
+                        reason -> omissions.contains(new BackupOmission(reason, item.label(), "")));
+    }
+
     /// Returns the names of the files that the run has written, ending with the manifest.
     public List<String> files() {
         return Stream.concat(

@@ -29,8 +29,10 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         UNREAD(true),
         FAILED(true),
         CANCELLED(true),
-        APPEARED(true),
         UNMATCHED(true),
+        MOVED(true),
+        APPEARED(false),
+        DELETED(false),
         SHARED_VOLUME(false),
         HOST_DISK(false),
         BUCKET(false),
@@ -43,7 +45,8 @@ public record BackupOmission(Reason reason, String subject, String detail) {
             this.fault = fault;
         }
 
-        /// Returns whether it makes a backup incomplete. The others name what no backup holds.
+        /// Returns whether it makes a backup incomplete. The others name what no backup holds, or
+        /// what was created or deleted during the run.
         public boolean isFault() {
             return fault;
         }

@@ -204,17 +204,13 @@ public final class BackupPlan implements PlannedChange {
             var definitions = new DefinitionReader(api, survey, reads).read();
             var queue =
                     new ExportQueue(
-                            new ArchiveDownload(api, survey, settings(), draft, staged),
+                            new ArchiveDownload(api, survey, settings(), draft, staged, reads),
                             preview.room().sizes(),
                             progress,
                             reads);
             var items = queue.run();
-            survey.omitNewcomers(api, reads);
+            var omissions = ConcurrentChanges.review(api, survey, reads);
             int leftovers = staged.clearAll();
-            var omissions =
-                    Stream.concat(survey.omissions().stream(), reads.omissions().stream())
-                            .distinct()
-                            .toList();
             var manifest =
                     new BackupManifest(
                             BackupManifest.VERSION,

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// What a backup will hold and lack, as read from the cluster.
 ///
@@ -125,9 +124,7 @@ record BackupSurvey(
         if (one.isIso() && !Capabilities.of(server).exportsIsoVolumes()) {
             return Optional.of(Reason.ISO);
         }
-        // An instance is listed without its devices if its member has not answered.
-        if (one.pool().isEmpty()
-                || !(one.member().isEmpty() || reachable.containsKey(one.member()))) {
+        if (one.isBare() || !(one.member().isEmpty() || reachable.containsKey(one.member()))) {
             return Optional.of(Reason.FAILED);
         }
         var settings = reachable.getOrDefault(one.member(), Map.of());
@@ -194,26 +191,5 @@ record BackupSurvey(
                 environment.server(),
                 environment.serverVersion(),
                 members);
-    }
-
-    /// Lists the cluster again, and omits what has been created, replaced or attached since.
-    void omitNewcomers(ServerApi api, SurveyReads reads) {
-        var known =
-                inventory.selected().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        BackupCandidate::label,
-                                        BackupCandidate::uuid,
-                                        (first, _) -> first));
-        for (var one :
-                reads.list(
-                        "projects",
-                        () -> ScopeContents.read(api, inventory.scope(), reads).selected())) {
-            var uuid = known.get(one.label());
-            if (uuid == null
-                    || !(uuid.isEmpty() || one.uuid().isEmpty() || uuid.equals(one.uuid()))) {
-                reads.omit(Reason.APPEARED, one.label(), "");
-            }
-        }
     }
 }

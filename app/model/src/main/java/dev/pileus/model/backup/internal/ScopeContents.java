@@ -68,6 +68,12 @@ record ScopeContents(
                 .toList();
     }
 
+    /// Returns all that was listed, also outside the scope.
+    List<BackupCandidate> all() {
+        return Stream.concat(instances.stream().map(BackupCandidate::of), volumes.stream())
+                .toList();
+    }
+
     List<Instance> selectedInstances() {
         return instances.stream().filter(one -> scope.includes(one.project(), one.name())).toList();
     }

@@ -143,7 +143,8 @@ final class RetentionSelection {
     }
 
     private static void addCopies(StoredBackup backup, Map<DataIdentity, Copy> survivors) {
-        backup.items()
+        backup.items().stream()
+                .filter(item -> !backup.manifest().orElseThrow().mayLackFiles(item))
                 .forEach(item -> survivors.putIfAbsent(item.identity(), new Copy(backup, item)));
     }
 

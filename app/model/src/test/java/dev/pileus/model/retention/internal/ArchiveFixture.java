@@ -56,6 +56,16 @@ public final class ArchiveFixture {
             BackupScope scope,
             boolean complete,
             Collection<String> instances) {
+        var lost = new BackupOmission(BackupOmission.Reason.UNREACHABLE, "m2", "");
+        return backup(folder, hoursAgo, scope, complete ? List.of() : List.of(lost), instances);
+    }
+
+    static StoredBackup backup(
+            Path folder,
+            int hoursAgo,
+            BackupScope scope,
+            List<BackupOmission> omissions,
+            Collection<String> instances) {
         var at = NOW.minus(Duration.ofHours(hoursAgo));
         var id = at.toString().replaceAll("[-:]", "");
         var manifest =
@@ -66,11 +76,8 @@ public final class ArchiveFixture {
                         new BackupManifest.Source("prod", "old", "incus", "7.0", List.of()),
                         scope,
                         instances.stream().map(ArchiveFixture::item).toList(),
-                        complete
-                                ? List.of()
-                                : List.of(
-                                        new BackupOmission(
-                                                BackupOmission.Reason.UNREACHABLE, "m2", "")));
+                        omissions);
+        boolean complete = manifest.isComplete();
         return new StoredBackup(
                 id,
                 folder.resolve(complete ? id : id + "-incomplete"),

@@ -5,6 +5,8 @@ import static dev.pileus.model.retention.internal.ArchiveFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.BackupOmission;
+import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.StoredBackup;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +26,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
     @TempDir Path folder;
+
+    @Test
+    void anArchiveTakenDuringADeletionReplacesNoOlderOne() throws IOException {
+        var deleted = new BackupOmission(BackupOmission.Reason.DELETED, "default/web", "");
+        var backups =
+                List.of(
+                        ArchiveFixture.backup(
+                                folder,
+                                1,
+                                BackupScope.EVERYTHING,
+                                List.of(deleted),
+                                List.of("web")),
+                        ArchiveFixture.write(folder, 2, "web"),
+                        ArchiveFixture.write(folder, 3, "web"));
+        var selection =
+                new RetentionSelection(
+                        backups,
+                        new RetentionPolicy(1, 0, 0, 0),
+                        ArchiveFixture.CLOCK,
+                        (_, _) -> true);
+
+        assertThat(selection.decide())
+                .map(RetentionDecision::isKept)
+                .containsExactly(true, true, false);
+    }
 
     @ParameterizedTest
     @CsvSource({
