@@ -10,7 +10,10 @@ import dev.pileus.model.text.Phrase;
 final class BackupsCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
-        boolean readable = run.has();
+        // A warning would outrank "unknown" in the verdict of a cluster that cannot be read.
+        if (!run.has()) {
+            return;
+        }
         var known = BackupStatus.of(run.image());
         known.flatMap(BackupStatus::fault).ifPresent(run::couldNotCheck);
         if (known.filter(BackupStatus::replaced).isPresent()) {
@@ -25,7 +28,7 @@ final class BackupsCheck implements HealthCheck {
         if (setup.isPresent()) {
             checkAge(run, known.orElseThrow(), setup.get());
             checkRuns(run, known.orElseThrow(), setup.get());
-        } else if (readable) {
+        } else {
             run.doesNotApply(
                     Phrase.of(
                             known.isPresent() ? "backupjob.notSetUp" : "backupjob.health.unread"));

@@ -11,8 +11,11 @@ import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.internal.CheckFinding;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.retention.internal.ArchiveFixture;
 import dev.pileus.model.retention.internal.RetentionPolicy;
 import dev.pileus.model.store.ClusterImage;
@@ -91,6 +94,18 @@ class BackupJournalTest {
         assertThat(findings()).containsExactly("incomplete");
         record(write(folder, -100, "web"), true);
         assertThat(findings()).contains("old");
+    }
+
+    @Test
+    void anUnreadableClusterStaysUnknownThoughItsBackupIsOverdue() {
+        var report =
+                HealthChecks.assess(
+                        Observations.add(ClusterImage.nothing(), journal.status()),
+                        HealthSurvey.NONE,
+                        NOW);
+
+        assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
+        assertThat(report.unchecked()).hasSameSizeAs(HealthChecks.ids());
     }
 
     @Test
@@ -195,11 +210,13 @@ class BackupJournalTest {
 
     private List<String> findings() {
         return HealthChecks.assess(
-                        Observations.add(ClusterImage.nothing(), journal.status()),
+                        Observations.add(
+                                Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status()),
                         HealthSurvey.NONE,
                         NOW)
                 .findings()
                 .stream()
+                .filter(one -> one.code().name().equals("BACKUPS"))
                 .map(CheckFinding::subject)
                 .toList();
     }
