@@ -2,14 +2,12 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.Fingerprint;
-import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +22,6 @@ import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.TraversalDirection;
-import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -35,10 +32,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a wizard page from titled sections, top to bottom. Fields are bound to properties that
@@ -165,53 +159,17 @@ public final class Form {
 
     /// Adds a field for a local file path, with a button that opens the system's file chooser.
     public Form file(String id, StringProperty value, Phrase prompt) {
-        return file(
-                id,
-                value,
-                prompt,
-                FileDialogs.files(messages.text("wizard.choose"))::showOpenDialog);
+        return labelled(new PathField(id, value, messages, lifetime).forFile(prompt));
     }
 
     /// Adds a field for a local folder, with a button that opens the system's chooser.
     public Form folder(String id, StringProperty value) {
-        return file(
-                id,
-                value,
-                Phrase.verbatim(""),
-                FileDialogs.folder(messages.text("wizard.choose"))::showDialog);
+        return labelled(new PathField(id, value, messages, lifetime).forFolder());
     }
 
     /// Adds a field for the path of a file to write, with a button that opens the system's chooser.
     public Form newFile(String id, StringProperty value) {
-        return file(
-                id,
-                value,
-                Phrase.verbatim(""),
-                window -> {
-                    var chooser =
-                            FileDialogs.suggesting(
-                                    messages.text("wizard.save"), new File(value.get()).getName());
-                    return chooser.showSaveDialog(window);
-                });
-    }
-
-    private Form file(
-            String id,
-            StringProperty value,
-            Phrase prompt,
-            Function<Window, @Nullable File> chooser) {
-        var field = new TextField();
-        field.setId(id);
-        field.setPromptText(messages.text(prompt));
-        field.getStyleClass().add("mono");
-        lifetime.bind(field.textProperty(), value);
-        HBox.setHgrow(field, Priority.ALWAYS);
-        var choose = new Button(messages.text("wizard.choose"));
-        choose.setMinWidth(Button.USE_PREF_SIZE);
-        choose.setOnAction(_ ->
-                Optional.ofNullable(chooser.apply(choose.getScene().getWindow()))
-                        .ifPresent(file -> value.set(file.toString())));
-        return labelled(new HBox(8, field, choose));
+        return labelled(new PathField(id, value, messages, lifetime).forNewFile());
     }
 
     /// Adds a password field.
