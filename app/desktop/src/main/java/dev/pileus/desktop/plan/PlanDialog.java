@@ -16,7 +16,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /// The plan dialog as an overlay of the window; its nodes are rebuilt when the language changes.
-final class PlanDialog implements Content, PlanDialogController.Host {
+final class PlanDialog implements Content, PlanDialogHost {
     private final PlanService service;
     private final Shell shell;
     private final ObservableValue<ClusterImage> image;

@@ -3,7 +3,6 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -38,7 +36,6 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +52,7 @@ final class PlanDialogController {
     private final List<PlanOption> offered;
     private final Optional<PlanRun> execution;
     private final ObservableValue<ClusterImage> cluster;
-    private final Host host;
+    private final PlanDialogHost host;
     private final Lifetime lifetime;
     private final OptionPlanner planner;
     private final BooleanProperty possible = new SimpleBooleanProperty();
@@ -104,7 +101,7 @@ final class PlanDialogController {
             List<PlanOption> offered,
             Optional<PlanRun> execution,
             ObservableValue<ClusterImage> cluster,
-            Host host,
+            PlanDialogHost host,
             Tasks tasks,
             Lifetime lifetime) {
         this.messages = messages;
@@ -114,44 +111,6 @@ final class PlanDialogController {
         this.host = host;
         this.lifetime = lifetime;
         this.planner = new OptionPlanner(tasks, lifetime, this::showPlanned, this::showFailure);
-    }
-
-    /// The owner of the dialog, which runs the changes and keeps the dialog's state.
-    interface Host {
-        /// Runs the change that the user has read and confirmed.
-        void run(PlannedChange change);
-
-        /// Returns the statement to confirm for a production cluster; empty for other clusters.
-        default Optional<Phrase> productionQuestion() {
-            return Optional.empty();
-        }
-
-        void follow(FollowUp next);
-
-        /// Saves the plan of the change variant selected in the dialog, such as an evacuation mode,
-        /// as a file. Reports the result unless the user cancels.
-        default void save(PlanOption option, Consumer<Remark> result) {}
-
-        /// Closes the dialog; a running change continues.
-        void close();
-
-        /// Returns the change that was shown before the dialog was rebuilt for another language.
-        default Optional<PlannedChange> shown() {
-            return Optional.empty();
-        }
-
-        /// Stores the change that the dialog shows.
-        default void shown(PlannedChange change) {}
-
-        /// Returns the form that produced the plan and that the dialog has replaced, if any.
-        default Optional<Content> covered() {
-            return Optional.empty();
-        }
-
-        /// Returns to the form that produced the plan; without one, only closes the dialog.
-        default void goBack() {
-            close();
-        }
     }
 
     @FXML
@@ -166,7 +125,7 @@ final class PlanDialogController {
         host.covered()
                 .flatMap(form -> form.stepsAtReview(messages))
                 .ifPresent(steps -> head.getChildren().add(1, steps));
-        modes.setConverter(new OptionTitle(messages));
+        Widgets.setTitles(modes, option -> messages.text(option.title()));
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
         Widgets.show(progressArea, false);
@@ -405,23 +364,5 @@ final class PlanDialogController {
     @FXML
     void close() {
         host.goBack();
-    }
-
-    private static final class OptionTitle extends StringConverter<PlanOption> {
-        private final Messages messages;
-
-        OptionTitle(Messages messages) {
-            this.messages = messages;
-        }
-
-        @Override
-        public String toString(@Nullable PlanOption option) {
-            return option == null ? "" : messages.text(option.title());
-        }
-
-        @Override
-        public @Nullable PlanOption fromString(String title) {
-            return null;
-        }
     }
 }

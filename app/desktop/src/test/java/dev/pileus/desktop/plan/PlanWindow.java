@@ -72,8 +72,8 @@ public final class PlanWindow implements AutoCloseable {
         return this;
     }
 
-    private PlanDialogController.Host host() {
-        return new PlanDialogController.Host() {
+    private PlanDialogHost host() {
+        return new PlanDialogHost() {
             @Override
             public void run(PlannedChange change) {
                 asked.add(change);

@@ -1,0 +1,47 @@
+package dev.pileus.desktop.plan;
+
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The owner of the plan dialog, which runs the changes and keeps the dialog's state.
+interface PlanDialogHost {
+    /// Runs the change that the user has read and confirmed.
+    void run(PlannedChange change);
+
+    /// Returns the statement to confirm for a production cluster; empty for other clusters.
+    default Optional<Phrase> productionQuestion() {
+        return Optional.empty();
+    }
+
+    void follow(FollowUp next);
+
+    /// Saves the plan of the change variant selected in the dialog, such as an evacuation mode, as
+    /// a file. Reports the result unless the user cancels.
+    default void save(PlanOption option, Consumer<Remark> result) {}
+
+    /// Closes the dialog; a running change continues.
+    void close();
+
+    /// Returns the change that was shown before the dialog was rebuilt for another language.
+    default Optional<PlannedChange> shown() {
+        return Optional.empty();
+    }
+
+    /// Stores the change that the dialog shows.
+    default void shown(PlannedChange change) {}
+
+    /// Returns the form that produced the plan and that the dialog has replaced, if any.
+    default Optional<Content> covered() {
+        return Optional.empty();
+    }
+
+    /// Returns to the form that produced the plan; without one, only closes the dialog.
+    default void goBack() {
+        close();
+    }
+}
