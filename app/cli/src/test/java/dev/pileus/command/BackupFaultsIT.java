@@ -212,20 +212,54 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
             var first = small.complete("--compression=" + compression);
 
             var second = small.run("--compression=" + compression);
-            assertThat(second.out()).contains("may not fit");
-            assertThat(small.incomplete(second)).containsExactly("failed default/web");
+            assertThat(second.status()).isEqualTo(4);
+            assertThat(second.err()).contains("the same archives took");
+            // A new folder has no sizes to go by, so the disk fills up during the export.
+            var fresh = small.into(small.folder().resolve("fresh"));
+            assertThat(fresh.incomplete(fresh.run("--compression=" + compression)))
+                    .containsExactly("failed default/web");
 
             Command.of("cp", "/dev/zero", small.folder() + "/filler").run();
-            assertThat(small.run("--compression=" + compression).err())
+            assertThat(fresh.run("--compression=" + compression).err())
                     .contains("No backup was stored");
-            assertThat(small.folder()).isDirectoryNotContaining("glob:**.partial");
+            assertThat(fresh.folder()).isDirectoryNotContaining("glob:**.partial");
             small.assertWhole(first);
         }
     }
 
     @Test
     void aFullServerGivesAnIncompleteBackup() throws IOException {
-        assertThat(withFullServer(backups)).contains("no space left");
+        assertThat(withFullServer(backups))
+                .contains("no space left")
+                .doesNotContain("expected to fit");
+    }
+
+    @Test
+    void startsNoExportThatWouldFillTheServer() throws IOException {
+        long size = backups.complete("--compression=zstd").items().getFirst().bytes();
+        var disk = Files.createDirectory(home.resolve("disk"));
+        try (var _ = mount(disk, size * 3)) {
+            backups.client("storage create small dir source=" + disk + " --target m1");
+            backups.client("storage create small dir");
+            backups.client("storage volume create small exports");
+            backups.client("config set storage.backups_volume=small/exports");
+            Files.write(
+                    disk.resolve("filler"),
+                    new byte[(int) (disk.toFile().getUsableSpace() - size / 2)]);
+            // The second run must still know the size, which the first backup lacks.
+            var results =
+                    List.of(backups.run("--compression=zstd"), backups.run("--compression=zstd"));
+            backups.client("config unset storage.backups_volume");
+            backups.client("storage volume delete small exports");
+            backups.client("storage delete small");
+
+            for (var result : results) {
+                assertThat(backups.incomplete(result)).contains("failed default/web");
+                assertThat(result.out())
+                        .contains("Will not be exported")
+                        .doesNotContain("running…");
+            }
+        }
     }
 
     @Test

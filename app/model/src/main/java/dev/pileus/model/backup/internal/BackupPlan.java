@@ -68,16 +68,15 @@ public final class BackupPlan implements PlannedChange {
             ClusterConnection connection, BackupSettings settings, InstantSource time) {
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
+        var room = BackupRoom.read(api, survey, settings);
         var obstacles =
-                Stream.concat(folderFault(settings.folder()).stream(), survey.obstacles().stream())
+                Stream.concat(
+                                folderFault(settings.folder()).or(room::obstacle).stream(),
+                                survey.obstacles().stream())
                         .toList();
         var preview =
                 new BackupPreview(
-                        ConnectionNames.obvious(connection),
-                        settings,
-                        survey,
-                        BackupRoom.read(api, survey, settings),
-                        obstacles);
+                        ConnectionNames.obvious(connection), settings, survey, room, obstacles);
         return new BackupPlan(preview, time.instant(), time, new Completion() {});
     }
 
@@ -189,14 +188,18 @@ public final class BackupPlan implements PlannedChange {
     private Outcome take(ServerApi api, BackupFolder folder, Progress progress) throws IOException {
         var started = time.instant();
         progress.tell(Phrase.of("backup.preparing"), -1);
-        var survey =
-                started.isAfter(preparedAt.plus(STALE))
-                        ? BackupSurvey.read(api, settings().scope())
-                        : preview.survey();
+        boolean stale = started.isAfter(preparedAt.plus(STALE));
+        var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
         var source = survey.source(preview.cluster());
         var staged = new StagedExports(folder, api, source.certificate(), time);
         staged.clearAll();
+        // Measures a shortage again, which the leftovers of a killed run may have caused.
+        var room =
+                stale || !preview.room().refused().isEmpty()
+                        ? BackupRoom.read(api, survey, settings())
+                        : preview.room();
+        refuse(room.obstacle().stream().toList());
         try (var draft = BackupDraft.begin(folder, started)) {
             // Claims the names in a fixed order, so that each run resolves collisions alike.
             survey.candidates().forEach(one -> draft.fileFor(one, one.format(settings())));
@@ -205,7 +208,7 @@ public final class BackupPlan implements PlannedChange {
             var queue =
                     new ExportQueue(
                             new ArchiveDownload(api, survey, settings(), draft, staged, reads),
-                            preview.room().sizes(),
+                            room,
                             progress,
                             reads);
             var items = queue.run();

@@ -20,7 +20,8 @@ record BackupPreview(
         List<Remark> obstacles) {
 
     boolean isIncomplete() {
-        return survey.omissions().stream().anyMatch(one -> one.reason().isFault());
+        return !room.refused().isEmpty()
+                || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
     }
 
     List<Remark> verdicts() {

@@ -1,11 +1,10 @@
 package dev.pileus.model.backup.internal;
 
-import dev.pileus.api.Project;
-import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -25,37 +23,37 @@ import tools.jackson.databind.JsonNode;
 /// members. What cannot be found out is absent, and is reported as unknown.
 ///
 /// @param sizes in bytes, by label
+/// @param required the bytes without which the folder is refused
 /// @param staged by member, the labels of the archives that it stores before their download
-/// @param memberFree by member, the free bytes where it stores them
+/// @param memberFree by member, the space where it stores them
 record BackupRoom(
         Map<String, Long> sizes,
         int unsized,
+        long required,
         OptionalLong folderFree,
         Map<String, List<String>> staged,
-        Map<String, Long> memberFree) {
+        Map<String, StagingSpace> memberFree) {
     private static final int NAMED = 5;
 
     static BackupRoom read(ServerApi api, BackupSurvey survey, BackupSettings settings) {
-        var previous = previous(survey, settings.folder());
-        var sizes = new HashMap<String, Long>();
-        SurveyReads.byKey(
-                        survey.candidates(),
-                        one ->
-                                Optional.ofNullable(previous.get(one.label()))
-                                        .filter(item ->
-                                                item.file()
-                                                        .endsWith(one.format(settings).extension()))
-                                        .map(BackupItem::bytes)
-                                        .or(() -> usage(api, one)))
+        var sizes = previous(survey, settings);
+        // The run first removes the draft of a killed one, which frees an unknown amount.
+        long required =
+                sizes.isEmpty() || !new BackupFolder(settings.folder()).partial().isEmpty()
+                        ? 0
+                        : sizes.values().stream().mapToLong(Long::longValue).sum();
+        var others =
+                survey.candidates().stream()
+                        .filter(one -> !sizes.containsKey(one.label()))
+                        .toList();
+        SurveyReads.byKey(others, one -> usage(api, one))
                 .forEach((one, size) -> sizes.put(one.label(), size));
-        // The member that is asked exports the volumes of shared pools.
-        var asked = survey.server().environment().serverName();
         var staged =
                 survey.candidates().stream()
                         .filter(one -> !survey.streams(one.format(settings)))
                         .collect(
                                 Collectors.groupingBy(
-                                        one -> one.member().isEmpty() ? asked : one.member(),
+                                        survey::exporter,
                                         TreeMap::new,
                                         Collectors.mapping(
                                                 BackupCandidate::label, Collectors.toList())));
@@ -63,10 +61,12 @@ record BackupRoom(
                 SurveyReads.byKey(
                         staged.keySet(),
                         member ->
-                                stagingFree(api, survey, survey.members().isEmpty() ? "" : member));
+                                StagingSpace.read(
+                                        api, survey, survey.members().isEmpty() ? "" : member));
         return new BackupRoom(
                 sizes,
                 survey.candidates().size() - sizes.size(),
+                required,
                 free(settings.folder()),
                 staged,
                 memberFree);
@@ -80,24 +80,29 @@ record BackupRoom(
                 : OptionalLong.empty();
     }
 
-    /// Returns the items of the cluster's last complete backup, by label.
-    private static Map<String, BackupItem> previous(BackupSurvey survey, Path folder) {
-        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
-            return Map.of();
+    /// Returns, by label, the size of each candidate's newest archive of the same format.
+    private static Map<String, Long> previous(BackupSurvey survey, BackupSettings settings) {
+        var sizes = new HashMap<String, Long>();
+        if (!Files.isDirectory(settings.folder()) || !Files.isReadable(settings.folder())) {
+            return sizes;
         }
+        var extensions = new HashMap<DataIdentity, String>();
+        survey.candidates()
+                .forEach(one -> extensions.put(one.identity(), one.format(settings).extension()));
         var certificate = survey.server().environment().certificateFingerprint();
-        return new BackupFolder(folder)
+        new BackupFolder(settings.folder())
                 .stream()
-                        .filter(StoredBackup::isComplete)
                         .flatMap(one -> one.manifest().stream())
                         .filter(one -> one.cluster().certificate().equals(certificate))
-                        .limit(1)
+                        .takeWhile(_ -> sizes.size() < extensions.size())
                         .flatMap(one -> one.items().stream())
-                        .collect(
-                                Collectors.toMap(
-                                        BackupItem::label,
-                                        Function.identity(),
-                                        (first, _) -> first));
+                        .forEach(item -> {
+                            var extension = extensions.get(item.identity());
+                            if (extension != null && item.file().endsWith(extension)) {
+                                sizes.putIfAbsent(item.label(), item.bytes());
+                            }
+                        });
+        return sizes;
     }
 
     private static Optional<Long> usage(ServerApi api, BackupCandidate one) {
@@ -113,53 +118,63 @@ record BackupRoom(
                 .filter(bytes -> bytes > 0);
     }
 
-    /// Asks for the free space of the volume for exports, or else of a `dir` pool in the daemon's
-    /// directory. No request tells that of the directory itself.
-    private static Optional<Long> stagingFree(ServerApi api, BackupSurvey survey, String member) {
-        var volume =
-                survey.reachable()
-                        .getOrDefault(member, Map.of())
-                        .getOrDefault(BackupSurvey.STAGING_VOLUME, "")
-                        .split("/", 2);
-        if (volume.length == 2) {
-            var path =
-                    new ExportSource(Project.DEFAULT, volume[0], member, volume[1]).path("state");
-            return SurveyReads.optional(() ->
-                            api.collections()
-                                    .at(member)
-                                    .get(path, Project.DEFAULT, JsonNode.class)
-                                    .value()
-                                    .path("usage"))
-                    .flatMap(usage -> {
-                        long quota = usage.path("total").asLong(0);
-                        long left =
-                                quota > 0 ? quota - usage.path("used").asLong(0) : Long.MAX_VALUE;
-                        return poolFree(api, member, volume[0]).map(free -> Math.min(free, left));
-                    });
+    /// Refuses a folder that cannot even hold the archives whose size is known from earlier
+    /// backups.
+    Optional<Remark> obstacle() {
+        return folderFree.stream()
+                .filter(free -> required > free)
+                .mapToObj(free ->
+                        Remark.danger(
+                                "backup.room.folder.full",
+                                new Phrase.Bytes(required),
+                                new Phrase.Bytes(free)))
+                .findFirst();
+    }
+
+    /// Returns, by label, why an export must not start: it would fill its member's disk.
+    Map<String, Phrase> refused() {
+        var refused = new TreeMap<String, Phrase>();
+        memberFree.forEach((member, space) -> {
+            for (var label : staged.getOrDefault(member, List.of())) {
+                if (!space.holds(size(label))) {
+                    refused.put(
+                            label,
+                            Phrase.of(
+                                    "backup.room.member.short",
+                                    member,
+                                    new Phrase.Bytes(size(label)),
+                                    new Phrase.Bytes(space.free())));
+                }
+            }
+        });
+        return refused;
+    }
+
+    /// Returns how many exports a member has room for at once.
+    int exportsAtOnce(String member) {
+        var space = memberFree.get(member);
+        if (space == null) {
+            return ExportQueue.PER_MEMBER;
         }
-        return survey.inventory().pools().stream()
-                .filter(pool -> pool.driver().equals("dir"))
-                .map(StoragePool::name)
-                .filter(pool ->
-                        SurveyReads.optional(() -> api.storagePools().getAt(member, pool))
-                                .filter(own ->
-                                        own.config()
-                                                .getOrDefault("source", "")
-                                                .endsWith("/storage-pools/" + pool))
-                                .isPresent())
-                .findFirst()
-                .flatMap(pool -> poolFree(api, member, pool));
+        long largest =
+                staged.getOrDefault(member, List.of()).stream()
+                        .map(this::size)
+                        .filter(space::holds)
+                        .sorted(Comparator.reverseOrder())
+                        .limit(ExportQueue.PER_MEMBER)
+                        .mapToLong(Long::longValue)
+                        .sum();
+        return space.holds(largest) ? ExportQueue.PER_MEMBER : 1;
     }
 
-    private static Optional<Long> poolFree(ServerApi api, String member, String pool) {
-        return SurveyReads.optional(() -> api.storagePools().usage(member, pool).space())
-                .filter(space -> space.total() > 0)
-                .map(space -> space.total() - space.used());
+    private long size(String label) {
+        return sizes.getOrDefault(label, 0L);
     }
 
-    /// Returns the verdicts on both sides. A shortage is a caution, since sizes are estimates.
+    /// Returns the verdicts on both sides, apart from the [#obstacle].
     List<Remark> remarks() {
-        return Stream.concat(Stream.of(inFolder()), onMembers()).toList();
+        return Stream.concat(Stream.of(inFolder()).filter(_ -> obstacle().isEmpty()), onMembers())
+                .toList();
     }
 
     private Remark inFolder() {
@@ -178,24 +193,21 @@ record BackupRoom(
 
     private Stream<Remark> onMembers() {
         var remarks = new ArrayList<Remark>();
+        var refused = refused();
+        if (!refused.isEmpty()) {
+            remarks.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "backup.room.member.refused",
+                                    Phrase.firstOf(List.copyOf(refused.keySet()), NAMED, ", ")),
+                            refused.values().iterator().next()));
+        }
         var unknown = new ArrayList<String>();
         staged.forEach((member, labels) -> {
-            long needed =
-                    labels.stream()
-                            .map(label -> sizes.getOrDefault(label, 0L))
-                            .sorted(Comparator.reverseOrder())
-                            .limit(ExportQueue.PER_MEMBER)
-                            .mapToLong(Long::longValue)
-                            .sum();
-            var free = memberFree.get(member);
-            if (free != null && needed > free) {
-                remarks.add(
-                        Remark.caution(
-                                "backup.room.member.short",
-                                member,
-                                new Phrase.Bytes(needed),
-                                new Phrase.Bytes(free)));
-            } else if (free == null || !sizes.keySet().containsAll(labels)) {
+            var space = memberFree.get(member);
+            if (!refused.keySet().containsAll(labels)
+                    && (space == null || space.inferred() || !sizes.keySet().containsAll(labels))) {
                 unknown.add(member);
             }
         });

@@ -175,6 +175,12 @@ record BackupSurvey(
         return format == ArchiveFormat.GZIP && Capabilities.of(server).streamsExports();
     }
 
+    /// Returns the server that packs an archive: for a volume of a shared pool, the one that is
+    /// asked.
+    String exporter(BackupCandidate one) {
+        return one.member().isEmpty() ? server.environment().serverName() : one.member();
+    }
+
     /// Refuses a scope of which nothing was found. If only a part is gone, a scheduled run must
     /// still back up the rest.
     List<Remark> obstacles() {

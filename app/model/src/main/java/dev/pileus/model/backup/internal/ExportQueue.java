@@ -41,7 +41,7 @@ final class ExportQueue {
 
     private final ArchiveDownload download;
     private final List<BackupCandidate> candidates;
-    private final Map<String, Long> sizes;
+    private final BackupRoom room;
     private final PlannedChange.Progress progress;
     private final SurveyReads reads;
     private final Map<String, BackupItem> items = new ConcurrentHashMap<>();
@@ -51,27 +51,28 @@ final class ExportQueue {
 
     /// Prepares the exports.
     ///
-    /// @param sizes the expected bytes, by label
     /// @param reads receives the omissions
     ExportQueue(
             ArchiveDownload download,
-            Map<String, Long> sizes,
+            BackupRoom room,
             PlannedChange.Progress progress,
             SurveyReads reads) {
         this.download = download;
         this.candidates = download.survey().candidates();
-        this.sizes = sizes;
+        this.room = room;
         this.progress = progress;
         this.reads = reads;
     }
 
     /// Blocks until all exports have ended or the user cancels, and returns those that succeeded.
     List<BackupItem> run() {
+        failures.putAll(room.refused());
         var byMember =
                 candidates.stream()
+                        .filter(one -> !failures.containsKey(one.label()))
                         .collect(
                                 Collectors.groupingBy(
-                                        BackupCandidate::member,
+                                        download.survey()::exporter,
                                         TreeMap::new,
                                         Collectors.toCollection(ConcurrentLinkedQueue::new)));
         // Uses virtual threads, whose blocked reads an interrupt ends.
@@ -79,7 +80,11 @@ final class ExportQueue {
                 Executors.newFixedThreadPool(
                         AT_ONCE, Thread.ofVirtual().name("backup").factory())) {
             for (int turn = 0; turn < PER_MEMBER; turn++) {
-                byMember.values().forEach(queue -> workers.execute(() -> work(queue)));
+                for (var queue : byMember.entrySet()) {
+                    if (turn < room.exportsAtOnce(queue.getKey())) {
+                        workers.execute(() -> work(queue.getValue()));
+                    }
+                }
             }
             workers.shutdown();
             cancelled = !await(workers);
@@ -143,12 +148,7 @@ final class ExportQueue {
                 if (failure instanceof ClientException
                         && BackupSurvey.probe(download.api(), one.member()).isEmpty()) {
                     queue.clear();
-                    reads.omit(
-                            Reason.UNREACHABLE,
-                            one.member().isEmpty()
-                                    ? download.survey().server().environment().serverName()
-                                    : one.member(),
-                            "");
+                    reads.omit(Reason.UNREACHABLE, download.survey().exporter(one), "");
                 }
             }
             progress.tell(label, finalState(one));
@@ -164,8 +164,9 @@ final class ExportQueue {
                                         Math.min(
                                                 ALMOST,
                                                 (double) received.getOrDefault(label, 0L)
-                                                        / sizes.getOrDefault(
-                                                                label, Long.MAX_VALUE)))
+                                                        / room.sizes()
+                                                                .getOrDefault(
+                                                                        label, Long.MAX_VALUE)))
                                 .sum()
                         + items.size()
                         + failures.size();
