@@ -298,6 +298,23 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     }
 
     @Test
+    void foreseesThatARestrictedProjectBlocksExports() {
+        backups.client("project create tenant -c restricted=true");
+        backups.client("storage volume create default data --project tenant");
+        var plan = backups.run("--dry-run");
+        var omissions = backups.incomplete(backups.run());
+        backups.client("project set tenant restricted.backups=allow");
+        var allowed = backups.run("--dry-run");
+        backups.client("storage volume delete default data --project tenant");
+        backups.client("project delete tenant");
+
+        assertThat(plan.status()).isEqualTo(1);
+        assertThat(plan.out()).contains("restricted.backups=allow");
+        assertThat(omissions).containsExactly("failed tenant/default/data@m1");
+        assertThat(allowed.status()).isZero();
+    }
+
+    @Test
     void runsUnattendedOnProductionButNotReadOnly() throws IOException {
         mark(true);
         assertThat(backups.run().status()).isEqualTo(4);

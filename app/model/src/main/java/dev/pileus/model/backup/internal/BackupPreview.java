@@ -21,6 +21,7 @@ record BackupPreview(
 
     boolean isIncomplete() {
         return !room.refused().isEmpty()
+                || !survey.blockingProjects().isEmpty()
                 || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
     }
 
@@ -33,6 +34,8 @@ record BackupPreview(
 
     List<Remark> cautions() {
         var cautions = new ArrayList<>(BackupOmission.remarks(survey.omissions()));
+        survey.blockingProjects()
+                .forEach(project -> cautions.add(Remark.danger("backup.plan.blocked", project)));
         if (survey.candidates().stream().anyMatch(BackupCandidate::running)) {
             cautions.add(
                     new Remark(

@@ -1,6 +1,7 @@
 package dev.pileus.model.backup.internal;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Flags;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
@@ -179,6 +180,17 @@ record BackupSurvey(
     /// asked.
     String exporter(BackupCandidate one) {
         return one.member().isEmpty() ? server.environment().serverName() : one.member();
+    }
+
+    /// Returns the projects whose restrictions will fail exports, even those of an administrator.
+    List<String> blockingProjects() {
+        return inventory.projects().stream()
+                .filter(project ->
+                        Flags.isOn(project.config().getOrDefault("restricted", ""))
+                                && !"allow".equals(project.config().get("restricted.backups")))
+                .map(Project::name)
+                .filter(name -> candidates.stream().anyMatch(one -> one.project().equals(name)))
+                .toList();
     }
 
     /// Refuses a scope of which nothing was found. If only a part is gone, a scheduled run must
