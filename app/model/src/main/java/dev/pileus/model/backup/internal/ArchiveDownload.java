@@ -8,6 +8,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -106,16 +107,15 @@ record ArchiveDownload(
         var source = one.source();
         var records = api.collections().at(source.member());
         try {
+            if (one.volume() != null) {
+                var volume = records.get(source.path(), one.project(), StorageVolume.class).value();
+                return !DataIdentity.of(one.pool(), volume)
+                        .origin()
+                        .equals(one.identity().origin());
+            }
             var now =
-                    one.volume() == null
-                            ? BackupCandidate.of(
-                                    records.get(source.path(), one.project(), Instance.class)
-                                            .value())
-                            : BackupCandidate.of(
-                                    one.project(),
-                                    one.pool(),
-                                    records.get(source.path(), one.project(), StorageVolume.class)
-                                            .value());
+                    BackupCandidate.of(
+                            records.get(source.path(), one.project(), Instance.class).value());
             return !now.identity().equals(one.identity())
                     || !now.member().equals(one.member())
                     || !now.pool().equals(one.pool());
