@@ -78,13 +78,14 @@ public final class MarkActions {
     private void mark(ConnectionMark mark) {
         context.connection().mark(mark);
         show();
+        var name = context.clusterName();
         context.start(
                 "save a mark",
                 () -> {
                     var open = context.connection();
                     var place = open.connection().endpoints().getFirst();
                     if (SandboxProgram.folder(place).isEmpty()) {
-                        services.rememberMark(open);
+                        services.rememberMark(open, name);
                     }
                 },
                 context::report);

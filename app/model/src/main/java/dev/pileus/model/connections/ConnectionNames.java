@@ -25,6 +25,15 @@ public final class ConnectionNames {
         return free(obvious(cluster), cluster);
     }
 
+    /// Returns `shown` if the cluster is saved under that name, which it may have got after it was
+    /// opened; otherwise the [#proposed] name. Not API.
+    public String current(ClusterConnection cluster, String shown) {
+        return book.named(shown)
+                .filter(saved -> isSameCluster(saved, cluster.withLearnedAddresses()))
+                .map(SavedConnection::name)
+                .orElseGet(() -> proposed(cluster));
+    }
+
     /// Returns a name, with a numeric suffix if another cluster has it.
     String free(String wanted, ClusterConnection cluster) {
         return Stream.concat(

@@ -101,6 +101,16 @@ class SharedBookTest {
         assertThat(saved()).containsExactly(other, prod.renamed("prod-2"));
     }
 
+    @Test
+    void findsANameGivenAfterOpeningUnlessAnotherClusterHasIt() throws IOException {
+        mine.rename("prod", "live");
+        mine.save(prod.renamed("other").at(List.of(Endpoint.parse("other.test:8443"))));
+        var names = new ConnectionNames(mine);
+
+        assertThat(names.current(open, "live")).isEqualTo("live");
+        assertThat(names.current(open, "other")).isEqualTo("prod");
+    }
+
     private List<SavedConnection> saved() throws IOException {
         return ConnectionBook.in(directory).connections();
     }

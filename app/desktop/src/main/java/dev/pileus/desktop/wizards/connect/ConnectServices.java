@@ -94,9 +94,9 @@ public record ConnectServices(
     /// Saves the marks of an open connection, such as production or read-only. Of an already saved
     /// connection it changes nothing else, since the pinned certificate may have been replaced
     /// after it was opened.
-    public void rememberMark(ClusterConnection cluster) throws IOException {
+    public void rememberMark(ClusterConnection cluster, String shownName) throws IOException {
         book.reload();
-        if (!book.mark(new ConnectionNames(book).proposed(cluster), cluster.mark())) {
+        if (!book.mark(new ConnectionNames(book).current(cluster, shownName), cluster.mark())) {
             remember(cluster);
         }
     }
