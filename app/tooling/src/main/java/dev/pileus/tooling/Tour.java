@@ -4,7 +4,6 @@ import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
 import dev.pileus.desktop.Picture;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.store.ClusterImage;
@@ -21,7 +20,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.AnimationTimer;
@@ -54,9 +52,6 @@ public final class Tour {
     /// The CSS that hides the text caret, which blinks and would appear in only some screenshots.
     private static final String WITHOUT_CARET = "-fx-display-caret: false";
 
-    /// The command that hides a terminal's cursor, which blinks and changes with the focus.
-    private static final String HIDDEN_CURSOR = "printf '\\033[?25l'; ";
-
     /// The frames to wait until a newly opened view has loaded its data and is drawn.
     private static final int OPENING = 90;
 
@@ -65,11 +60,6 @@ public final class Tour {
 
     /// The number of frames to wait until a small change, such as another theme, is drawn.
     private static final int DRESSING = 10;
-
-    private static final Entity POOL = new Entity.StoragePool("default");
-    private static final Entity NETWORK = new Entity.Network("default", "tourbr0");
-    private static final Entity MEMBER = new Entity.Member("m2");
-    private static final Entity INSTANCE = new Entity.Instance("default", "web-1");
 
     private final Shell shell;
     private final Scene scene;
@@ -112,144 +102,10 @@ public final class Tour {
         ConsoleMain.drive(driver, Arrays.copyOfRange(arguments, fixed ? 2 : 1, arguments.length));
     }
 
-    /// A picture and the interactions that lead to it.
-    ///
-    /// @param name of the picture; empty for a step that only prepares the next one
-    /// @param selected what the inspector shows, and what the action is for
-    /// @param tab the inspector tab to select; empty for the first
-    /// @param action the id of the action that opens a dialog or window; empty for none
-    /// @param typed the text to enter, by the id of the field
-    /// @param presses ids of buttons, of fields in which Enter is pressed, or of tables whose first
-    ///   row is selected, one after the other; a member's card is held over the Maintenance tray
-    private record Shot(
-            String name,
-            View.Place view,
-            Entity selected,
-            String tab,
-            String action,
-            Map<String, String> typed,
-            List<String> presses) {
-        Shot(String name, View.Place view) {
-            this(name, view, new Entity.Console(), "", "", Map.of(), List.of());
-        }
-
-        Shot of(Entity thing) {
-            return new Shot(name, view, thing, tab, action, typed, presses);
-        }
-
-        Shot on(String page) {
-            return new Shot(name, view, selected, page, action, typed, presses);
-        }
-
-        Shot doing(String something) {
-            return new Shot(name, view, selected, tab, something, typed, presses);
-        }
-
-        Shot typing(Map<String, String> texts) {
-            return new Shot(name, view, selected, tab, action, texts, presses);
-        }
-
-        Shot pressing(String... buttons) {
-            return new Shot(name, view, selected, tab, action, typed, List.of(buttons));
-        }
-    }
-
     /// An action that runs after the given number of frames.
     private record Step(int frames, Runnable run) {}
 
-    private static final List<Shot> SHOTS =
-            List.of(
-                    new Shot("connect", View.Place.MAP)
-                            .doing("connect.add")
-                            .pressing("#connect-way-token"),
-                    new Shot("purpose", View.Place.MAP).doing("connect.mark"),
-                    new Shot("", View.Place.MAP)
-                            .doing("connect.mark")
-                            .pressing("#mark-production", "#wizard-next"),
-                    new Shot("production", View.Place.MAP).of(INSTANCE).doing("instance.restart"),
-                    new Shot("", View.Place.MAP)
-                            .doing("connect.mark")
-                            .pressing("#mark-unknown", "#wizard-next"),
-                    new Shot("map", View.Place.MAP),
-                    new Shot("member", View.Place.MAP).of(MEMBER),
-                    new Shot("drag", View.Place.MAP).of(MEMBER).pressing("#card-m2"),
-                    new Shot("evacuate", View.Place.MAP).of(MEMBER).doing("member.evacuate"),
-                    new Shot("add-member", View.Place.MAP)
-                            .doing("member.add")
-                            .typing(Map.of("#join-name", "m4")),
-                    new Shot("remove-member", View.Place.MAP)
-                            .of(new Entity.Member("m3"))
-                            .doing("member.remove"),
-                    new Shot("storage", View.Place.STORAGE).of(POOL).on("usage"),
-                    new Shot("storage-new", View.Place.STORAGE)
-                            .doing("pool.create")
-                            .typing(
-                                    Map.of(
-                                            "#definition-name",
-                                            "fast",
-                                            "#definition-type",
-                                            "dir",
-                                            "#source-m1",
-                                            "/srv/fast",
-                                            "#source-m2",
-                                            "/mnt/nvme/fast"))
-                            .pressing("#wizard-next"),
-                    new Shot("volume-new", View.Place.STORAGE)
-                            .of(POOL)
-                            .on("volumes")
-                            .typing(Map.of("#volume-name", "data"))
-                            .pressing("#do-volume-create"),
-                    new Shot("volumes", View.Place.STORAGE)
-                            .of(POOL)
-                            .on("volumes")
-                            .pressing("#select-volume-backups", "#select-volume-uploads"),
-                    new Shot("leases", View.Place.NETWORKS).of(NETWORK).on("addresses"),
-                    new Shot("network-new", View.Place.NETWORKS)
-                            .doing("network.create")
-                            .typing(
-                                    Map.of(
-                                            "#definition-name",
-                                            "br0",
-                                            "#definition-settings",
-                                            "ipv4.nat=true")),
-                    new Shot("network-members", View.Place.NETWORKS)
-                            .doing("network.create")
-                            .typing(Map.of("#definition-name", "br0"))
-                            .pressing("#wizard-next"),
-                    new Shot("instances", View.Place.INSTANCES).of(INSTANCE),
-                    new Shot("instance-new", View.Place.INSTANCES)
-                            .doing("instance.create")
-                            .typing(Map.of("#instance-name", "web-01", "#instance-image", "demo")),
-                    new Shot("instance-stop", View.Place.INSTANCES)
-                            .of(INSTANCE)
-                            .doing("instance.stop"),
-                    new Shot("instance-terminal", View.Place.INSTANCES)
-                            .of(INSTANCE)
-                            .doing("instance.terminal")
-                            .typing(
-                                    Map.of(
-                                            "#terminal-canvas",
-                                            HIDDEN_CURSOR
-                                                    + "clear\nhostname\nls /\ncat /etc/passwd\n")),
-                    new Shot("instance-files", View.Place.INSTANCES)
-                            .of(INSTANCE)
-                            .doing("instance.files")
-                            .typing(Map.of("#files-path", "/etc"))
-                            .pressing("#files-path"),
-                    new Shot("images", View.Place.IMAGES).pressing("#table-images"),
-                    new Shot("image-import", View.Place.IMAGES)
-                            .doing("image.import")
-                            .typing(Map.of("#image-name", "debian/12", "#image-alias", "debian")),
-                    new Shot("projects", View.Place.PROJECTS).of(new Entity.Project("shop")),
-                    new Shot("profiles", View.Place.PROFILES)
-                            .of(new Entity.Profile("default", "default")),
-                    new Shot("health", View.Place.HEALTH),
-                    new Shot("rolling", View.Place.MAP).doing("rolling.start"),
-                    new Shot("settings", View.Place.SETTINGS),
-                    new Shot("certificate", View.Place.CERTIFICATES).doing("cluster.certificate"),
-                    new Shot("repair", View.Place.MAP).doing("cluster.repair"));
-
-    private static boolean canDraw(Shot shot, ClusterImage image) {
+    private static boolean canDraw(TourShot shot, ClusterImage image) {
         var definitions = image.definitions();
         return switch (shot.selected()) {
             case Entity.Member(var name) -> image.member(name).isPresent();
@@ -260,7 +116,7 @@ public final class Tour {
             case Entity.Project(var name) -> definitions.project(name).isPresent();
             // The image lists no volumes; furnish-tour creates them together with its network.
             case Entity.StoragePool _ when shot.name().equals("volumes") ->
-                    canDraw(shot.of(NETWORK), image);
+                    canDraw(shot.of(TourShot.NETWORK), image);
             case Entity.StoragePool(var name) -> definitions.pool(name).isPresent();
             default -> true;
         };
@@ -282,8 +138,8 @@ public final class Tour {
     }
 
     private void drawAll(ClusterImage image) {
-        var shots = SHOTS.stream().filter(shot -> canDraw(shot, image)).toList();
-        SHOTS.stream()
+        var shots = TourShot.ALL.stream().filter(shot -> canDraw(shot, image)).toList();
+        TourShot.ALL.stream()
                 .filter(shot -> !shots.contains(shot))
                 .forEach(shot ->
                         IO.println(
@@ -339,7 +195,7 @@ public final class Tour {
                 .anyMatch(node -> node instanceof Label label && "…".equals(label.getText()));
     }
 
-    private void open(Shot shot) {
+    private void open(TourShot shot) {
         otherWindow().ifPresent(Window::hide);
         shell.dialog().set(Optional.empty());
         cancelDrag();
@@ -360,7 +216,7 @@ public final class Tour {
                 .ifPresent(action -> action.run().accept(shot.selected()));
     }
 
-    private void fill(Shot shot) {
+    private void fill(TourShot shot) {
         if (scene.lookup(".inspector-tabs") instanceof TabPane tabs) {
             tabs.getTabs().stream()
                     .filter(tab -> ("inspector-tab-" + shot.tab()).equals(tab.getId()))
