@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,10 +20,12 @@ import tools.jackson.core.JacksonException;
 ///
 /// @param connection the name of the connection, by which settings that were saved under an earlier
 ///   cluster certificate are noticed
-record HostSettingsFile(Path file, String connection) {
+/// @param addresses its HTTPS addresses, which do the same after it was renamed
+record HostSettingsFile(Path file, String connection, List<String> addresses) {
     private static final int VERSION = 1;
 
-    private record Saved(int version, String connection, HostSettings settings) {}
+    private record Saved(
+            int version, String connection, List<String> addresses, HostSettings settings) {}
 
     /// Returns the statements. A file that may hold a gate command is never passed over.
     HostStatements statements() {
@@ -67,7 +70,8 @@ record HostSettingsFile(Path file, String connection) {
             AtomicFile.write(
                     file,
                     Json.mapper()
-                                    .valueToTree(new Saved(VERSION, connection, settings))
+                                    .valueToTree(
+                                            new Saved(VERSION, connection, addresses, settings))
                                     .toPrettyString()
                             + "\n");
         } catch (IOException failed) {
@@ -107,6 +111,9 @@ record HostSettingsFile(Path file, String connection) {
         try {
             var document = Json.mapper().readTree(other);
             return document.path("connection").asString("").equals(connection)
+                            || document.path("addresses")
+                                    .valueStream()
+                                    .anyMatch(one -> addresses.contains(one.asString("")))
                     ? document.at("/settings/gate").asString("")
                     : "";
         } catch (JacksonException damaged) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.internal.HostInquiry;
@@ -19,7 +20,13 @@ import java.util.function.Supplier;
 record SavedHosts(ClusterConnection connection, RunStore store, InstantSource time)
         implements HostInquiry {
     private HostSettingsFile file() {
-        return new HostSettingsFile(store.hostFile(), connection.connection().name());
+        var saved = connection.connection();
+        var addresses =
+                saved.endpoints().stream()
+                        .filter(Endpoint.Https.class::isInstance)
+                        .map(Endpoint::toString)
+                        .toList();
+        return new HostSettingsFile(store.hostFile(), saved.name(), addresses);
     }
 
     @Override

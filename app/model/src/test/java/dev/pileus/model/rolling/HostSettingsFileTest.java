@@ -8,6 +8,7 @@ import dev.pileus.model.services.internal.HostStatements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +26,16 @@ class HostSettingsFileTest {
 
     @TempDir Path folder;
 
-    private HostSettingsFile file(String certificate, String connection) {
-        return new HostSettingsFile(folder.resolve(certificate + ".json"), connection);
+    private HostSettingsFile file(String certificate, String connection, String... addresses) {
+        return new HostSettingsFile(
+                folder.resolve(certificate + ".json"), connection, List.of(addresses));
+    }
+
+    @Test
+    void aNewNameAndCertificateDoNotDropTheGateSilently() {
+        file("a", "192.0.2.1", "https://192.0.2.1:8443").write(settings);
+        assertThat(file("b", "prod", "https://192.0.2.1:8443").statements().unread()).isPresent();
+        assertThat(file("c", "lab", "https://192.0.2.9:8443").statements().unread()).isEmpty();
     }
 
     @Test
