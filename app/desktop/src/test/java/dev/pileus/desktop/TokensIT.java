@@ -73,7 +73,10 @@ class TokensIT {
             awaitNoToken(window);
             window.awaitNotice("The token for m9 is revoked.");
             window.dismissNotices();
-            assertThat(window.says("m9")).isFalse();
+            assertThat(window.saidIn("#table-certificates"))
+                    .contains("laptop")
+                    .doesNotContain("m9");
+            assertThat(window.says("Waiting for it to join")).isFalse();
         }
     }
 
