@@ -3,4 +3,3 @@
 package dev.pileus.desktop.fleet;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.desktop.backup.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.model.backup.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.model.backupjob.internal;
 
 import org.jspecify.annotations.NullMarked;
-

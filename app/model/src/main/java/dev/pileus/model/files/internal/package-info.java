@@ -3,4 +3,3 @@
 package dev.pileus.model.files.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.model.fleet.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -4,4 +4,3 @@
 package dev.pileus.model.restore.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.model.retention.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.model.transfer.internal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.pileus.client.internal.exports;
 
 import org.jspecify.annotations.NullMarked;
-
