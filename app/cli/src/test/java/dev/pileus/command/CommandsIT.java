@@ -118,6 +118,16 @@ class CommandsIT {
     private void evacuatesOnce(RealCluster cluster) {
         var target = socket(cluster, "m1");
         cluster.launch("web", "m3");
+        // Incus lists a member that another test has killed as online before all members reach it
+        // again.
+        for (var asked : List.of(target, socket(cluster, "m2"))) {
+            await().atMost(TIMEOUT)
+                    .until(
+                            () -> run("plan", "evacuate", "m3", "--connect", asked),
+                            plan ->
+                                    plan.status() == 0
+                                            && !plan.out().contains("stopped answering"));
+        }
         succeeds("plan", "evacuate", "m3", "--connect", target, "-o", file());
         cluster.launch("late", "m3", "-c", "cluster.evacuate=stop");
 
