@@ -13,6 +13,10 @@ public final class CommandMain {
     private CommandMain() {}
 
     public static void main(String[] arguments) {
+        System.exit(run(prepareProcess(), arguments));
+    }
+
+    static CommandEnvironment prepareProcess() {
         if (System.getenv("PILEUS_LOG") == null) {
             // Disables logging: commands report their own failures, and Logback takes 0.1 s to
             // start.
@@ -21,7 +25,7 @@ public final class CommandMain {
         }
         // Initializes Jackson on a background thread to shorten the startup.
         Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
-        System.exit(run(CommandEnvironment.ofThisProcess(), arguments));
+        return CommandEnvironment.ofThisProcess();
     }
 
     /// Runs a command and returns its exit status.
