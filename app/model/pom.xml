@@ -10,6 +10,11 @@
   <name>Pileus console: model</name>
   <description>Connections, live cluster image, plans and actions. No JavaFX.</description>
 
+  <properties>
+    <!-- the rest of the console waits for these unit tests, and the engine is built by then -->
+    <forkCount>${test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.pileus</groupId>
