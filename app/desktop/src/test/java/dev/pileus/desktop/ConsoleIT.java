@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The whole window over the sample cluster; its pictures are to be looked at.
 @ExtendWith(Desktop.class)
+@Slow
 class ConsoleIT {
     private static final String[] LIGHT = {
         "--theme", "light", "--lang", "en", "--size", "1440x900"
@@ -52,7 +53,6 @@ class ConsoleIT {
     @EnumSource(
             value = View.Place.class,
             names = {"MEMBERS", "INSTANCES", "GROUPS", "CERTIFICATES", "OPERATIONS", "WARNINGS"})
-    @Slow
     void everyTableHasItsPicture(View.Place place) {
         var name = place.name().toLowerCase(Locale.ROOT);
         try (var console = SampleConsole.open(settings, LIGHT)) {

@@ -9,6 +9,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The packaged console on a way that leads nowhere: one clear line, no trace of a stack, and an
 /// exit code that scripts can act on.
+@Slow
 class RefusedStartIT {
     private static final int FAILED = 1;
     private static final int WRONG_USE = 2;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.desktop.ConsoleMain.UncaughtExceptions;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
+@Slow
 class UncaughtExceptionsIT {
     @TempDir private Path settings;
 

@@ -57,6 +57,15 @@ class TestScriptsTest {
         }
     }
 
+    @Test
+    void findsTheSlowWindowTestsThatEveryPartRuns() {
+        var script = "root=$0; . \"$root/.ci/tests\"; slow_classes";
+
+        assertThat(Command.of("bash", "-c", script, ROOT.toString()).output().lines())
+                .contains("dev/pileus/desktop/CutTextsIT.java")
+                .doesNotContain("dev/pileus/desktop/MaintenanceIT.java");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--part, such as 3/5",

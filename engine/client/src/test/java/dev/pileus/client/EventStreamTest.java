@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Event;
 import dev.pileus.client.EventStream.EventReceiver;
+import dev.pileus.testkit.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Streams that break in ways that real servers rarely show.
 @Timeout(30)
+@Slow
 class EventStreamTest {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofSeconds(2));

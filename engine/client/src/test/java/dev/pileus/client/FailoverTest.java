@@ -3,6 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.ClientIdentity;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Which request goes where when members fail.
 @Timeout(30)
+@Slow
 class FailoverTest {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofSeconds(5));

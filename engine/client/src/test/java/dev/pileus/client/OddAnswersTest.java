@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Answers of servers that are broken, hostile, or something else.
 @Timeout(60)
+@Slow
 class OddAnswersTest {
     private FakeServer server;
     private ServerClient client;
@@ -80,7 +81,6 @@ class OddAnswersTest {
     }
 
     @Test
-    @Slow
     void refusesAnEndlessAnswer() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
         var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
@@ -88,7 +88,6 @@ class OddAnswersTest {
     }
 
     @Test
-    @Slow
     void readsListsOfInstancesThatAreLargerThanOtherAnswersMayBe() {
         var instance = "{\"name\":\"i\",\"description\":\"%s\"}".formatted("x".repeat(3_500));
         server.answersSync("[" + String.join(",", Collections.nCopies(20_000, instance)) + "]");
@@ -96,7 +95,6 @@ class OddAnswersTest {
     }
 
     @Test
-    @Slow
     void refusesAnEndlessListOfInstances() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
         var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().urls());

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /// Takes a unit test, or a window test without a cluster, out of the default run. Every part runs
-/// the slow unit tests; a slow window test is in one part.
+/// it, and so CI always does.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(Tiers.SLOW)

@@ -17,6 +17,7 @@ import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.RunningOperation;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
+@Slow
 class ActivityIT {
     @TempDir private static Path settings;
 

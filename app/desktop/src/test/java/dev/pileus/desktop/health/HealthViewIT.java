@@ -24,6 +24,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(Desktop.class)
+@Slow
 class HealthViewIT {
     @TempDir private Path settings;
     private final List<Object> done = new CopyOnWriteArrayList<>();

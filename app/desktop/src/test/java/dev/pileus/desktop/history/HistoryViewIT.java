@@ -25,6 +25,7 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The History view on a recording of the sample cluster.
 @ExtendWith(Desktop.class)
+@Slow
 class HistoryViewIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

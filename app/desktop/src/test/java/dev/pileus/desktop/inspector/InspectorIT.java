@@ -9,6 +9,7 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
+@Slow
 class InspectorIT {
     @TempDir private static Path settings;
 

@@ -15,6 +15,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /// The map in the whole window, and the inspector's effect on it.
 @ExtendWith(Desktop.class)
+@Slow
 class MapRoomIT {
     @TempDir private static Path settings;
 

@@ -18,6 +18,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 @ExtendWith(Desktop.class)
+@Slow
 class MapViewIT {
     private final Lifetime lifetime = new Lifetime();
     private final Messages messages = new Messages(Language.ENGLISH, Desktop.CLOCK);

@@ -17,6 +17,7 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 @ExtendWith(Desktop.class)
+@Slow
 class FrameIT {
     @TempDir private static Path settings;
 

@@ -9,6 +9,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
+@Slow
 class NoticesIT {
     @TempDir private static Path settings;
 

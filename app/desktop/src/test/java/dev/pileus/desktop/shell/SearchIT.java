@@ -14,6 +14,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /// Everything can be reached by typing.
 @ExtendWith(Desktop.class)
+@Slow
 class SearchIT {
     @TempDir private static Path settings;
 

@@ -8,6 +8,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(Desktop.class)
+@Slow
 class TopBarIT {
     @TempDir private static Path settings;
 

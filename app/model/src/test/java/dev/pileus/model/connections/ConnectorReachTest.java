@@ -16,6 +16,7 @@ import dev.pileus.client.remotes.StockClient;
 import dev.pileus.cloud.wire.TlsConnection;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.store.PortProbe;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tokens, authorities and proxies, against a stand-in.
 @Timeout(60)
+@Slow
 class ConnectorReachTest {
     private static final String STORE = "javax.net.ssl.trustStore";
     private static final String NAME = "cluster.test";

@@ -13,6 +13,7 @@ import dev.pileus.model.store.internal.IdentityView.Extent;
 import dev.pileus.model.store.internal.MeasuredUsage;
 import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.store.internal.PlacementGroups;
+import dev.pileus.testkit.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The answers follow the types in LXD's `shared/api`, since LXD 5.21 and 6 are not among the
 /// peers.
+@Slow
 class LxdObservationsTest {
     private static final String CURRENT = "/1.0/auth/identities/current";
     private final LxdStandIn lxd;

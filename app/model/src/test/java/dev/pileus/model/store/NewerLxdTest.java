@@ -15,6 +15,7 @@ import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.LxdStandIn.Release;
 import dev.pileus.model.store.Trouble.TroubleException;
+import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Reads from [LxdStandIn], since LXD 5.21 and 6 are not among the peers.
 @ParameterizedClass
 @EnumSource(Release.class)
+@Slow
 class NewerLxdTest {
     private final Release release;
     private final LxdStandIn lxd;

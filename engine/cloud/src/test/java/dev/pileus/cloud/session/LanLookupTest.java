@@ -16,6 +16,7 @@ import dev.pileus.cloud.discovery.Announcement;
 import dev.pileus.cloud.session.JoinDialer.Admitted;
 import dev.pileus.cloud.session.JoinDialer.Duplicate;
 import dev.pileus.cloud.session.JoinDialer.Refused;
+import dev.pileus.testkit.Slow;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
+@Slow
 class LanLookupTest {
     @AutoClose private final LoopbackSetups lan = new LoopbackSetups();
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.pileus.api.ApiException;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Map;
 
+@Slow
 class ImageFuzzTest {
     @FuzzTest
     void archivesAreReadOrRefused(byte[] input) throws IOException {
