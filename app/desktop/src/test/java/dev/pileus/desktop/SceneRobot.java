@@ -11,6 +11,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.input.MouseButton;
 import org.testfx.api.FxRobot;
 import org.testfx.robot.Motion;
+import org.testfx.service.query.PointQuery;
 import org.testfx.util.NodeQueryUtils;
 
 /// A robot that looks for things on JavaFX's thread, where nothing changes meanwhile, and waits for
@@ -35,6 +36,34 @@ public final class SceneRobot extends FxRobot {
             moveTo(place);
         }
         return clickOn(buttons);
+    }
+
+    /// Sends both clicks before the next frame. JavaFX times a double click by its frames, so on a
+    /// busy machine [FxRobot] produces two single clicks. The layout between them lets a test
+    /// notice a target that the first click pushes away.
+    @Override
+    public FxRobot doubleClickOn(PointQuery where, Motion motion, MouseButton... buttons) {
+        var place = FxThread.ask(where::query);
+        var button = buttons.length == 0 ? MouseButton.PRIMARY : buttons[0];
+        endClickSeries(place);
+        moveTo(place);
+        Desktop.act(() -> {
+            clickAndLayOut(button);
+            clickAndLayOut(button);
+        });
+        Desktop.settle();
+        return this;
+    }
+
+    private void clickAndLayOut(MouseButton button) {
+        var mouse = robotContext().getBaseRobot();
+        mouse.pressMouse(button);
+        mouse.releaseMouse(button);
+        for (var window : listWindows()) {
+            var root = window.getScene().getRoot();
+            root.applyCss();
+            root.layout();
+        }
     }
 
     /// JavaFX counts clicks at one place within half a second as a double click, whose second half
