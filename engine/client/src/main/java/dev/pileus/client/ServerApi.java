@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.client.EventStream.EventReceiver;
+import dev.pileus.client.internal.migration.MigrationApi;
 import dev.pileus.client.login.internal.LoginChallenge;
 import java.time.InstantSource;
 import java.util.List;
@@ -122,7 +123,7 @@ public sealed class ServerApi permits ServerClient {
     }
 
     /// Returns the calls that copy instances between separate servers. Not API.
-    public final MigrationCalls migrations() {
+    public final MigrationApi migrations() {
         return new MigrationCalls(calls);
     }
 

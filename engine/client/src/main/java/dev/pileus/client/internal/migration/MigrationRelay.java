@@ -1,4 +1,4 @@
-package dev.pileus.client;
+package dev.pileus.client.internal.migration;
 
 import dev.pileus.base.internal.Retry;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Passes the messages of pairs of websockets on, with their types and boundaries. A slow receiver
 /// blocks the sender, so memory stays constant. Only the servers' operations tell whether the copy
-/// has succeeded: they also end a complete one by dropping the connection. Thread-safe. Not API.
+/// has succeeded: they also end a complete one by dropping the connection. Thread-safe.
 public final class MigrationRelay implements AutoCloseable {
     /// The number of unsent bytes at which reading pauses. OkHttp disconnects at 16 MiB.
     static final int UNSENT = 4 << 20;
@@ -28,7 +28,7 @@ public final class MigrationRelay implements AutoCloseable {
     MigrationRelay() {}
 
     /// Begins to open a websocket.
-    interface Dialer {
+    public interface Dialer {
         WebSocket open(WebSocketListener listener);
     }
 

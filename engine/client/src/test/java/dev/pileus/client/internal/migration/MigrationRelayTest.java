@@ -1,4 +1,4 @@
-package dev.pileus.client;
+package dev.pileus.client.internal.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
