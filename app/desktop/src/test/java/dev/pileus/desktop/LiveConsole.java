@@ -43,10 +43,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TabPane;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /// A console with its window on a real cluster, and hands to use it.
@@ -220,37 +218,6 @@ final class LiveConsole extends TestWindow {
         var action = offered(id, entity);
         action.ifPresent(one -> one.run().accept(entity));
         return action.isPresent();
-    }
-
-    /// Picks an item of the menu that is open.
-    void pick(String item) {
-        awaitShown(item, () -> FxThread.ask(() -> fireIfOpen(item)));
-        Desktop.settle();
-    }
-
-    /// Opens a menu and picks an item; again if the menu's row is replaced in between.
-    void pick(String button, String item) {
-        awaitShown(
-                item,
-                () -> {
-                    click(button);
-                    return FxThread.ask(() -> fireIfOpen(item));
-                });
-        Desktop.settle();
-    }
-
-    private static boolean fireIfOpen(String id) {
-        var item =
-                Window.getWindows().stream()
-                        .filter(ContextMenu.class::isInstance)
-                        .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
-                        .filter(one -> id.equals(one.getId()))
-                        .findFirst();
-        item.ifPresent(one -> {
-            one.getParentPopup().hide();
-            one.fire();
-        });
-        return item.isPresent();
     }
 
     /// Clicks a member's card, and leaves the map so that its cards make room for the inspector.

@@ -21,12 +21,14 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.awaitility.core.ConditionTimeoutException;
 
 /// A window in the hands of a test. What is asked and done happens on JavaFX's thread.
@@ -248,5 +250,36 @@ public abstract class TestWindow implements AutoCloseable {
                             .filter(text -> !text.isBlank())
                             .collect(Collectors.joining(" | "));
         });
+    }
+
+    /// Picks an item of the menu that is open.
+    void pick(String item) {
+        awaitShown(item, () -> FxThread.ask(() -> fireIfOpen(item)));
+        Desktop.settle();
+    }
+
+    /// Opens a menu and picks an item; again if the menu's row is replaced in between.
+    void pick(String button, String item) {
+        awaitShown(
+                item,
+                () -> {
+                    click(button);
+                    return FxThread.ask(() -> fireIfOpen(item));
+                });
+        Desktop.settle();
+    }
+
+    private static boolean fireIfOpen(String id) {
+        var item =
+                Window.getWindows().stream()
+                        .filter(ContextMenu.class::isInstance)
+                        .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
+                        .filter(one -> id.equals(one.getId()))
+                        .findFirst();
+        item.ifPresent(one -> {
+            one.getParentPopup().hide();
+            one.fire();
+        });
+        return item.isPresent();
     }
 }
