@@ -5,27 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.connections.Connector;
-import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.restore.internal.ImportTarget;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
-import dev.pileus.model.transfer.internal.TransferOptions;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferOptions.Mode;
-import dev.pileus.model.transfer.internal.TransferRequest;
-import dev.pileus.model.transfer.internal.TransferTarget;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
@@ -37,17 +21,13 @@ import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.SshBastion;
-import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -355,58 +335,9 @@ class CopyCommandIT {
         return file;
     }
 
-    /// Runs a transfer that must fail, and returns its outcome's text.
-    ///
-    /// @param fault runs at the first progress report that matches `moment`, and may cancel
     private String interrupted(Kind kind, Mode mode, String moment, Consumer<AtomicBoolean> fault)
             throws Exception {
-        var clock = Clock.systemUTC();
-        var messages = new Messages(Language.ENGLISH, clock);
-        var book = ConnectionBook.in(home);
-        var own = new OwnIdentity(home, new ClientCertificates(clock, new SecureRandom()), "test");
-        var connector =
-                new Connector(book, () -> new FoundRemotes(List.of(), List.of()), own, clock);
-        var a = TransferTarget.read(book.named("a").orElseThrow(), connector, book, clock);
-        var b = TransferTarget.read(book.named("b").orElseThrow(), connector, book, clock);
-        var happened = new AtomicBoolean();
-        var cancelled = new AtomicBoolean();
-        var progress =
-                new PlannedChange.Progress() {
-                    @Override
-                    public void tell(Phrase what, double share) {
-                        if (Pattern.compile(moment).matcher(messages.text(what)).find()
-                                && !happened.getAndSet(true)) {
-                            fault.accept(cancelled);
-                        }
-                    }
-
-                    @Override
-                    public void tell(Object row, PlanSheet.State state) {}
-
-                    @Override
-                    public boolean isStopped() {
-                        return cancelled.get();
-                    }
-                };
-        try (var source = a.opener().get()) {
-            var options =
-                    new TransferOptions(
-                            kind,
-                            mode,
-                            new ImportTarget(
-                                    "default", kind == Kind.MOVE ? "web" : "spare", "", ""),
-                            archives);
-            var plan =
-                    TransferRequest.read("a", source, new InstanceKey("default", "web"), b, options)
-                            .plan(a.image(), PlanningContext.of(""));
-            var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
-            var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
-            assertThat(happened.get() && !outcome.isDone()).as(text).isTrue();
-            assertThat(source.api().instances().get("default", "web").value().isRunning())
-                    .as(text)
-                    .isTrue();
-            return text;
-        }
+        return new FaultyTransfer(home, archives).run(kind, mode, moment, fault);
     }
 
     private void write(RealCluster cluster, String text) throws IOException {
