@@ -144,7 +144,7 @@ final class Console {
     void leave() {
         current.ifPresent(OpenCluster::close);
         current = Optional.empty();
-        shell.clusters().open().set(Optional.empty());
+        shell.leaveCluster();
     }
 
     ShellWindow createWindow(Stage stage) {

@@ -11,7 +11,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,14 +43,13 @@ final class PlanNotices {
     record Report(PlanJob job, Outcome outcome, Consumer<FollowUp> follow, Runnable details) {}
 
     void tell(Report report) {
-        shell.tell(notice(report));
+        shell.tellOfCluster(notice(report));
     }
 
     /// Shows the outcome of a change as a notice without buttons, since the user has left its
     /// cluster.
     void tellUnseen(String cluster, Outcome outcome) {
-        var text = new Phrase.Joined(": ", List.of(Phrase.verbatim(cluster), outcome.summary()));
-        shell.tell(tone(outcome), text);
+        shell.tell(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
@@ -68,7 +66,7 @@ final class PlanNotices {
             var notice = notice(report);
             Optional.ofNullable(waiting.put(report.job().subject(), notice))
                     .ifPresent(shell.notices()::remove);
-            shell.tell(notice);
+            shell.tellOfCluster(notice);
         }
     }
 

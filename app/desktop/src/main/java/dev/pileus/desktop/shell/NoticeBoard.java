@@ -2,7 +2,9 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import javafx.animation.PauseTransition;
 import javafx.collections.FXCollections;
@@ -18,6 +20,7 @@ final class NoticeBoard {
     private final ObservableList<WindowNotice> all = FXCollections.observableArrayList();
     private final ObservableList<WindowNotice> shown = FXCollections.observableArrayList();
     private final PauseTransition timer = new PauseTransition(javafx.util.Duration.seconds(12));
+    private final Set<WindowNotice> ofCluster = new HashSet<>();
     private Optional<WindowNotice> success = Optional.empty();
     private BooleanSupplier held = () -> false;
 
@@ -67,6 +70,19 @@ final class NoticeBoard {
         all.removeIf(notice::equals);
     }
 
+    /// Marks a listed notice as being about the open cluster.
+    void attachToCluster(WindowNotice notice) {
+        ofCluster.add(notice);
+    }
+
+    /// Puts the name of the cluster that is being left before its visible notices, and removes
+    /// their buttons. The next cluster may have members and instances of the same names.
+    void leaveCluster(String name) {
+        var visible = shown.reversed().stream().filter(ofCluster::contains).toList();
+        all.removeAll(Set.copyOf(ofCluster));
+        visible.forEach(notice -> all.add(notice.from(name)));
+    }
+
     private void changed(ListChangeListener.Change<? extends WindowNotice> change) {
         while (change.next()) {
             for (var added : change.getAddedSubList()) {
@@ -80,6 +96,7 @@ final class NoticeBoard {
     }
 
     private void update() {
+        ofCluster.retainAll(all);
         var wanted =
                 all.reversed().stream()
                         .filter(notice -> !isSuccess(notice) || success.equals(Optional.of(notice)))

@@ -249,6 +249,18 @@ public final class Shell {
         notices.add(notice);
     }
 
+    /// Shows a notice about the open cluster, which gets that cluster's name at [#leaveCluster].
+    public void tellOfCluster(WindowNotice notice) {
+        tell(notice);
+        noticeBoard.attachToCluster(notice);
+    }
+
+    /// Records that no cluster is open.
+    public void leaveCluster() {
+        clusters().open().get().ifPresent(left -> noticeBoard.leaveCluster(left.name()));
+        clusters().open().set(Optional.empty());
+    }
+
     /// Shows a page of the guide, such as `map.md`, in a dialog.
     public void showGuide(String page) {
         dialog.set(Optional.of(HelpDialog.guide(this, GuideView::packaged, page)));

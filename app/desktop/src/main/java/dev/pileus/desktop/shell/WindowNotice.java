@@ -21,6 +21,12 @@ public record WindowNotice(Tone tone, Phrase text, List<Choice> choices) {
         return new WindowNotice(tone, text, List.of());
     }
 
+    /// Returns this notice for a window that no longer shows its cluster: named, and without
+    /// buttons.
+    public WindowNotice from(String cluster) {
+        return of(tone, new Phrase.Joined(": ", List.of(Phrase.verbatim(cluster), text)));
+    }
+
     /// A button of the notice. Pressing it also dismisses the notice.
     public record Choice(Phrase title, Role role, Runnable run) {
         /// What a button means to the window, whatever its title.

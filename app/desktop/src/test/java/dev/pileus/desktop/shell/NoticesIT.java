@@ -61,6 +61,31 @@ class NoticesIT {
     }
 
     @Test
+    void nameTheirClusterAndLoseTheirButtonsOnceItIsLeft() {
+        var shell = console.shell();
+        var undo = List.of(new WindowNotice.Choice(Phrase.verbatim("Undo"), () -> {}));
+        Desktop.act(() -> {
+            shell.showSuccessesFor(Duration.ofHours(1));
+            shell.tell(Tone.CAUTION, Phrase.verbatim("Settings were not saved"));
+            shell.tellOfCluster(
+                    new WindowNotice(Tone.OK, Phrase.verbatim("node1 is restored"), undo));
+            shell.tellOfCluster(
+                    new WindowNotice(Tone.DANGER, Phrase.verbatim("node2 has failed"), undo));
+            shell.tellOfCluster(new WindowNotice(Tone.OK, Phrase.verbatim("node3 is empty"), undo));
+            shell.leaveCluster();
+        });
+        console.photograph("notices-of-left-cluster");
+
+        assertThat(FxThread.ask(() -> List.copyOf(shell.notices())))
+                .allMatch(notice -> notice.choices().isEmpty())
+                .map(notice -> shell.messages().get().text(notice.text()))
+                .containsExactly(
+                        "Settings were not saved",
+                        "prod-east: node2 has failed",
+                        "prod-east: node3 is empty");
+    }
+
+    @Test
     void cutsNothing() {
         var words = "Since 15:41 the cluster cannot be read; " + "why ".repeat(60) + "end";
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim(words)));

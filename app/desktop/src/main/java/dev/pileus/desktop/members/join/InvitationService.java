@@ -185,8 +185,7 @@ public final class InvitationService {
                     welcomed.remove(placement.name());
                     refused.remove(placement.name());
                     context.shell()
-                            .notices()
-                            .add(
+                            .tellOfCluster(
                                     WindowNotice.of(
                                             Tone.OK,
                                             Phrase.of(
@@ -206,8 +205,7 @@ public final class InvitationService {
                     }
                     refused.remove(placement.name());
                     context.shell()
-                            .notices()
-                            .add(
+                            .tellOfCluster(
                                     WindowNotice.of(
                                             Tone.DANGER,
                                             Phrase.of(
