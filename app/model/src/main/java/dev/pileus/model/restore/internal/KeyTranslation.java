@@ -7,6 +7,7 @@ import dev.pileus.model.settings.internal.KeyTemplates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,14 +58,17 @@ public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
         return result;
     }
 
+    /// Returns the sorted keys of the settings that [#apply] drops.
+    public List<String> dropped(String entity, Map<String, String> config) {
+        return config.keySet().stream()
+                .filter(key -> !key.startsWith("volatile.") && translate(entity, key).isEmpty())
+                .sorted()
+                .toList();
+    }
+
     /// Warns of the settings that [#apply] drops.
     Optional<Remark> losses(String subject, String entity, Map<String, String> config) {
-        var lost =
-                config.keySet().stream()
-                        .filter(key ->
-                                !key.startsWith("volatile.") && translate(entity, key).isEmpty())
-                        .sorted()
-                        .toList();
+        var lost = dropped(entity, config);
         return lost.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -19,25 +19,19 @@ import java.util.stream.Collectors;
 
 /// An instance with what the cached cluster state lacks.
 ///
-/// @param snapshots the creation time by name, in whole seconds as a migration carries it
 /// @param backups the names of the backups that the server stores
-record InstanceReading(Instance instance, Map<String, Instant> snapshots, List<String> backups) {
+record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List<String> backups) {
     /// The volatile keys that a rebuild or the restore of a snapshot changes.
     private static final Set<String> DISK_KEYS =
             Set.of("volatile.base_image", "volatile.uuid.generation");
 
     InstanceReading {
-        snapshots = Map.copyOf(snapshots);
+        snapshots = List.copyOf(snapshots);
         backups = List.copyOf(backups);
     }
 
     static InstanceReading read(ServerApi server, InstanceKey key) {
-        var snapshots =
-                server.instances().snapshots(key.project(), key.name()).stream()
-                        .collect(
-                                Collectors.toMap(
-                                        InstanceSnapshot::name,
-                                        one -> one.createdAt().truncatedTo(ChronoUnit.SECONDS)));
+        var snapshots = server.instances().snapshots(key.project(), key.name());
         var backups = MoveLosses.read(server, key).backups();
         return new InstanceReading(
                 server.instances().get(key.project(), key.name()).value(), snapshots, backups);
@@ -74,8 +68,9 @@ record InstanceReading(Instance instance, Map<String, Instant> snapshots, List<S
     /// Returns the sorted names of the snapshots that another instance lacks, or has of another
     /// time.
     List<String> snapshotsMissingIn(InstanceReading other) {
-        return snapshots.entrySet().stream()
-                .filter(one -> !one.getValue().equals(other.snapshots.get(one.getKey())))
+        var others = other.snapshotTimes();
+        return snapshotTimes().entrySet().stream()
+                .filter(one -> !one.getValue().equals(others.get(one.getKey())))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -92,7 +87,16 @@ record InstanceReading(Instance instance, Map<String, Instant> snapshots, List<S
         return isStopped()
                 && isConfiguredAs(earlier)
                 && instance.lastUsedAt().equals(earlier.instance.lastUsedAt())
-                && snapshots.equals(earlier.snapshots);
+                && snapshotTimes().equals(earlier.snapshotTimes());
+    }
+
+    /// Returns the creation times by name, in whole seconds as a migration carries them.
+    private Map<String, Instant> snapshotTimes() {
+        return snapshots.stream()
+                .collect(
+                        Collectors.toMap(
+                                InstanceSnapshot::name,
+                                one -> one.createdAt().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private List<Object> settings() {

@@ -21,6 +21,7 @@ import dev.pileus.model.text.Tone;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferOptions.Mode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ final class TransferChecks {
         survey.earlier().ifPresent(this::checkRefresh);
         checkDisks();
         checkProfiles();
+        checkSnapshots();
         checkTarget();
         return new TransferPlan(survey, obstacles.stream().distinct().toList(), cautions, losses);
     }
@@ -196,6 +198,16 @@ final class TransferChecks {
             }
         }
         requireRead(survey.source(), source, Part.PROFILES);
+    }
+
+    /// Warns of the keys that only snapshots have, and that the target lacks.
+    private void checkSnapshots() {
+
+        var config = new HashMap<String, String>();
+        survey.original().snapshots().forEach(snapshot -> config.putAll(snapshot.config()));
+        config.keySet().removeAll(instance.config().keySet());
+        warnOfAny(
+                survey.translation().keys().dropped("instance", config), "transfer.snapshots.keys");
     }
 
     private void requireRead(String name, ClusterImage cluster, Part part) {

@@ -64,7 +64,7 @@ final class SampleTransfer {
     }
 
     static InstanceReading reading(Instance instance) {
-        return new InstanceReading(instance, Map.of(), List.of());
+        return new InstanceReading(instance, List.of(), List.of());
     }
 
     static String text(List<Remark> remarks) {

@@ -6,14 +6,22 @@ import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
 import static dev.pileus.model.transfer.internal.SampleTransfer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.Json;
+import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.restore.internal.ConfigRewrite;
+import dev.pileus.model.restore.internal.KeyTranslation;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferRun.Stage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +83,34 @@ class TransferChecksTest {
     void asksBeforeOverwritingACopyThatWasRecreated() {
         assertThat(plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 0")).losses()).isEmpty();
         assertThat(plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 5")).losses()).hasSize(1);
+    }
+
+    @Test
+    void namesWhatOnlySnapshotsWouldLose() {
+        var snapshot =
+                Json.mapper()
+                        .convertValue(
+                                Map.of(
+                                        "name",
+                                        "s1",
+                                        "config",
+                                        Map.of("limits.cpu", "1", "ubuntu_pro.guest_attach", "on")),
+                                InstanceSnapshot.class);
+        var keys = new KeyTranslation(Map.of("instance", Set.of("limits.cpu")), "guestapi");
+        var plain = survey(Kind.MOVE, WEB, cluster());
+        var survey =
+                new TransferSurvey(
+                        "a",
+                        Product.LXD,
+                        new InstanceReading(plain.instance(), List.of(snapshot), List.of()),
+                        0,
+                        plain.target(),
+                        plain.earlier(),
+                        ConfigRewrite.NONE.withKeys(keys),
+                        plain.options());
+
+        assertThat(text(new TransferChecks(survey, cluster().image()).plan().cautions()))
+                .contains("does not know: ubuntu_pro.guest_attach.");
     }
 
     @Test
