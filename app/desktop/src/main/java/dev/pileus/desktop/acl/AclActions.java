@@ -3,7 +3,6 @@ package dev.pileus.desktop.acl;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.acl.internal.AclTarget;
 import dev.pileus.model.acl.internal.NetworkAcl;
 import dev.pileus.model.acl.internal.NetworkAclKind;
@@ -126,7 +125,7 @@ public final class AclActions {
             List<AclTarget> targets,
             Function<AclTarget, ConfigChange> request) {
         if (targets.isEmpty()) {
-            context.shell().notices().add(WindowNotice.of(Tone.NEUTRAL, Phrase.of(texts + "none")));
+            context.shell().tell(Tone.NEUTRAL, Phrase.of(texts + "none"));
             return;
         }
         context.<ConfigChange>ask(

@@ -203,6 +203,6 @@ public record ClusterContext(
 
     /// Shows a failure's message as an error notice.
     public void report(Throwable failure) {
-        shell.tellOfCluster(WindowNotice.of(Tone.DANGER, ErrorTexts.of(failure)));
+        shell.tell(WindowNotice.of(Tone.DANGER, ErrorTexts.of(failure)));
     }
 }

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.desktop.wizards.connect.Connections;
@@ -54,7 +55,7 @@ public final class FleetWorkflow {
 
     private void failed(Throwable fault) {
         close();
-        shell.tell(Tone.DANGER, ErrorTexts.of(fault));
+        shell.notices().add(WindowNotice.of(Tone.DANGER, ErrorTexts.of(fault)));
     }
 
     /// Stays on a cluster that is open and can be read, since reopening would end its terminals.

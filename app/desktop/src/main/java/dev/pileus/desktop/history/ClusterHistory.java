@@ -195,7 +195,7 @@ public final class ClusterHistory {
         now.setAside()
                 .filter(_ -> !now.setAside().equals(before.setAside()))
                 .map(copy -> Phrase.of("history.setAside", copy.toString()))
-                .ifPresent(text -> shell.notices().add(WindowNotice.of(Tone.CAUTION, text)));
+                .ifPresent(text -> shell.tell(Tone.CAUTION, text));
         var kind = now.fault().map(HistoryFault::kind);
         if (!kind.equals(told)) {
             told = kind;

@@ -43,13 +43,13 @@ final class PlanNotices {
     record Report(PlanJob job, Outcome outcome, Consumer<FollowUp> follow, Runnable details) {}
 
     void tell(Report report) {
-        shell.tellOfCluster(notice(report));
+        shell.tell(notice(report));
     }
 
     /// Shows the outcome of a change as a notice without buttons, since the user has left its
     /// cluster.
     void tellUnseen(String cluster, Outcome outcome) {
-        shell.tell(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
+        shell.notices().add(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
@@ -66,7 +66,7 @@ final class PlanNotices {
             var notice = notice(report);
             Optional.ofNullable(waiting.put(report.job().subject(), notice))
                     .ifPresent(shell.notices()::remove);
-            shell.tellOfCluster(notice);
+            shell.tell(notice);
         }
     }
 

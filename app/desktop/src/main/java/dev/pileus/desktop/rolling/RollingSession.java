@@ -299,8 +299,7 @@ final class RollingSession {
         var show =
                 new WindowNotice.Choice(
                         Phrase.of("rolling.show"), () -> views.show(View.Place.ROLLING));
-        context.shell()
-                .tellOfCluster(new WindowNotice(tone, text, isShown() ? List.of() : List.of(show)));
+        context.shell().tell(new WindowNotice(tone, text, isShown() ? List.of() : List.of(show)));
     }
 
     /// Closes the runner, so that this console stops executing the run. Blocks; may be called on

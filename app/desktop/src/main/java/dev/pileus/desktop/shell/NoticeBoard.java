@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.HashSet;
@@ -70,9 +71,20 @@ final class NoticeBoard {
         all.removeIf(notice::equals);
     }
 
-    /// Marks a listed notice as being about the open cluster.
-    void attachToCluster(WindowNotice notice) {
-        ofCluster.add(notice);
+    /// Shows a notice as the newest one. Removes an equal notice, and earlier success notices that
+    /// have no button other than "Details".
+    ///
+    /// @param aboutCluster whether [#leaveCluster] applies to it
+    void tell(WindowNotice notice, boolean aboutCluster) {
+        all.removeIf(old ->
+                old.equals(notice)
+                        || (isSuccess(old)
+                                && old.choices().stream()
+                                        .allMatch(one -> one.role() == Role.DETAILS)));
+        all.add(notice);
+        if (aboutCluster) {
+            ofCluster.add(notice);
+        }
     }
 
     /// Puts the name of the cluster that is being left before its visible notices, and removes

@@ -9,7 +9,6 @@ import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.TopBarController.ProjectChoice;
-import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.store.Entity;
@@ -238,21 +237,9 @@ public final class Shell {
         tell(WindowNotice.of(tone, text));
     }
 
-    /// Shows a notice as the newest one. Removes an equal notice, and earlier success notices that
-    /// have no button other than "Details".
+    /// Shows a notice about the open cluster, if any. Add one about anything else to [#notices].
     public void tell(WindowNotice notice) {
-        notices.removeIf(old ->
-                old.equals(notice)
-                        || (old.tone() == Tone.OK
-                                && old.choices().stream()
-                                        .allMatch(one -> one.role() == Role.DETAILS)));
-        notices.add(notice);
-    }
-
-    /// Shows a notice about the open cluster, which gets that cluster's name at [#leaveCluster].
-    public void tellOfCluster(WindowNotice notice) {
-        tell(notice);
-        noticeBoard.attachToCluster(notice);
+        noticeBoard.tell(notice, clusters().open().get().isPresent());
     }
 
     /// Records that no cluster is open.

@@ -66,12 +66,12 @@ class NoticesIT {
         var undo = List.of(new WindowNotice.Choice(Phrase.verbatim("Undo"), () -> {}));
         Desktop.act(() -> {
             shell.showSuccessesFor(Duration.ofHours(1));
-            shell.tell(Tone.CAUTION, Phrase.verbatim("Settings were not saved"));
-            shell.tellOfCluster(
-                    new WindowNotice(Tone.OK, Phrase.verbatim("node1 is restored"), undo));
-            shell.tellOfCluster(
-                    new WindowNotice(Tone.DANGER, Phrase.verbatim("node2 has failed"), undo));
-            shell.tellOfCluster(new WindowNotice(Tone.OK, Phrase.verbatim("node3 is empty"), undo));
+            shell.notices()
+                    .add(WindowNotice.of(Tone.CAUTION, Phrase.verbatim("Settings were not saved")));
+            shell.tell(Tone.CAUTION, Phrase.verbatim("This connection is read-only"));
+            shell.tell(new WindowNotice(Tone.OK, Phrase.verbatim("node1 is restored"), undo));
+            shell.tell(new WindowNotice(Tone.DANGER, Phrase.verbatim("node2 has failed"), undo));
+            shell.tell(new WindowNotice(Tone.OK, Phrase.verbatim("node3 is empty"), undo));
             shell.leaveCluster();
         });
         console.photograph("notices-of-left-cluster");
@@ -81,6 +81,7 @@ class NoticesIT {
                 .map(notice -> shell.messages().get().text(notice.text()))
                 .containsExactly(
                         "Settings were not saved",
+                        "prod-east: This connection is read-only",
                         "prod-east: node2 has failed",
                         "prod-east: node3 is empty");
     }

@@ -185,7 +185,7 @@ public final class InvitationService {
                     welcomed.remove(placement.name());
                     refused.remove(placement.name());
                     context.shell()
-                            .tellOfCluster(
+                            .tell(
                                     WindowNotice.of(
                                             Tone.OK,
                                             Phrase.of(
@@ -205,7 +205,7 @@ public final class InvitationService {
                     }
                     refused.remove(placement.name());
                     context.shell()
-                            .tellOfCluster(
+                            .tell(
                                     WindowNotice.of(
                                             Tone.DANGER,
                                             Phrase.of(

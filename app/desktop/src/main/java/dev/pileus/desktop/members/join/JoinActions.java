@@ -3,7 +3,6 @@ package dev.pileus.desktop.members.join;
 import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.join.ExpectedMember;
@@ -123,11 +122,7 @@ public final class JoinActions {
                 .flatMap(ExpectedMember::token)
                 .ifPresent(token -> {
                     Widgets.copyToClipboard(token.encode());
-                    context.shell()
-                            .notices()
-                            .add(
-                                    WindowNotice.of(
-                                            Tone.OK, Phrase.of("join.tokenCopied", entity.name())));
+                    context.shell().tell(Tone.OK, Phrase.of("join.tokenCopied", entity.name()));
                 });
     }
 
