@@ -138,7 +138,7 @@ final class OpenCluster implements AutoCloseable {
         new ConfigTabs(context).addTo(inspector, lifetime);
         memberTabs.addState(inspector);
         new SnapshotTab(context, live).addTo(inspector);
-        var images = live.subscribe(update -> shown.show(update.image()));
+        var images = live.subscribe(update -> shown.show(update.image(), lifetime));
         lifetime.atEnd(images::close);
         shown.states().readFrom(live, services.time(), lifetime);
         new FigureTabs(context, services.time()).addTo(inspector);
@@ -285,8 +285,8 @@ final class OpenCluster implements AutoCloseable {
     @Override
     public void close() {
         lifetime.close();
-        shown.clear();
         shell.selection().clear();
+        shown.clear();
         Runnable disconnect = () -> plans.whenIdle(() -> closeLater(connection, () -> {}));
         closeLater(live, () -> closeLater(rolling, disconnect));
     }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.cluster;
 
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.ClusterImage;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -38,9 +39,20 @@ public final class ShownCluster {
         }
     }
 
-    /// Resets the cluster state to empty; may be called from any thread.
+    /// Publishes a state unless its connection has ended, so that none arrives after [#clear].
+    public synchronized void show(ClusterImage newest, Lifetime connection) {
+        if (!connection.hasEnded()) {
+            show(newest);
+        }
+    }
+
+    /// Resets the cluster state to empty at once, so that the features of the next cluster do not
+    /// start with it. FX thread only.
     public void clear() {
-        show(ClusterImage.nothing());
+        synchronized (this) {
+            next.set(null);
+        }
+        image.set(ClusterImage.nothing());
     }
 
     private void showNewest() {

@@ -32,6 +32,27 @@ class ClusterStatusIT {
     }
 
     @Test
+    void keepsNothingOfAClusterThatWasLeft() {
+        var shown = new ShownCluster();
+        var connection = new Lifetime();
+        var left = SampleCluster.image();
+        shown.show(left, connection);
+        assertThat(FxThread.ask(() -> shown.image().get())).isSameAs(left);
+
+        var seenByTheNext =
+                FxThread.ask(() -> {
+                    shown.show(left, connection);
+                    connection.close();
+                    shown.clear();
+                    return shown.image().get();
+                });
+        shown.show(left, connection);
+
+        assertThat(seenByTheNext.isRead()).isFalse();
+        assertThat(FxThread.ask(() -> shown.image().get()).isRead()).isFalse();
+    }
+
+    @Test
     void saysWhatTheClusterSurvivesAndHowLongItsCertificateLasts() {
         assertThat(console.says("Quorum 3 of 3 · survives 1 failure")).isTrue();
         assertThat(console.says("Certificate 87 days")).isTrue();
