@@ -205,13 +205,17 @@ final class BtrfsVolumes extends DirVolumes {
         limit(path(volume), bytes);
     }
 
+    /// Sets a quota from the parent directory: btrfs charges the call to the subvolume that
+    /// receives it, and refuses it in a full one.
     private static void limit(Path path, long bytes) {
         attempt(
                 "limit",
                 path,
                 _ -> {
-                    try (var subvolume = BtrfsDirectory.at(path)) {
-                        new QuotaGroups(subvolume).limit(subvolume.subvolume(), bytes);
+                    try (var subvolume = BtrfsDirectory.at(path);
+                            var parent =
+                                    BtrfsDirectory.at(Objects.requireNonNull(path.getParent()))) {
+                        new QuotaGroups(parent).limit(subvolume.subvolume(), bytes);
                     }
                 });
     }

@@ -123,6 +123,18 @@ class BtrfsVolumesIT extends VolumeDriverContract {
     }
 
     @Test
+    void raisesTheQuotaOfAVolumeThatExceedsIt() throws Exception {
+        var volume = filled("a", "one");
+        within(volume, "head -c 8M /dev/urandom > big; sync -f .");
+        driver().resize(volume, 4 * MIB);
+        within(volume, "sync -f .");
+
+        driver().resize(volume, 32 * MIB);
+
+        assertThat(within(volume, "echo fits > note; cat note")).isEqualTo("fits");
+    }
+
+    @Test
     void deletesAFullVolumeWithNestedSubvolumesAndImmutableDirectories() throws Exception {
         var volume = filled("a", "one");
         within(
