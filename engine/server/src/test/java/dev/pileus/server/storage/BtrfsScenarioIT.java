@@ -92,7 +92,29 @@ class BtrfsScenarioIT extends StorageScenario {
             assertThat(cluster.incus("exec", instance, "--", "sh", "-c", "md5sum /root/big"))
                     .isEqualTo(digest);
         }
+        startsJustBeyondItsSize(cluster);
         cluster.incus("delete", "--force", "full");
+    }
+
+    private static void startsJustBeyondItsSize(PileusCluster cluster) {
+        long size = rootDisk(cluster).used() - (256 << 10);
+        cluster.incus("config", "device", "set", "full", "root", "size=" + size);
+
+        cluster.incus("restart", "--force", "full");
+
+        assertThat(rootDisk(cluster).limit()).isEqualTo(size);
+    }
+
+    private record Quota(long used, long limit) {}
+
+    private static Quota rootDisk(PileusCluster cluster) {
+        var member = cluster.incus("list", "full", "--columns=L", "--format=csv");
+        var disk = pool(cluster, member).resolve("containers/full").toString();
+        var table =
+                cluster.inside(member, "btrfs", "qgroup", "show", "-rf", "--raw", "--sync", disk)
+                        .output();
+        var row = table.lines().toList().getLast().split(" +", -1);
+        return new Quota(Long.parseLong(row[1]), Long.parseLong(row[3]));
     }
 
     private static void clonesAnImageUntilItIsDeleted(PileusCluster cluster) {

@@ -159,8 +159,12 @@ public final class InstanceRunner {
         var volume = volumes.mount(named);
         var spec = launches.of(named);
         beforeStart.forEach(hook -> hook.accept(named));
-        renderTemplates(volume, named);
-        containers.start(spec);
+        quotas.withRoom(
+                named,
+                () -> {
+                    renderTemplates(volume, named);
+                    containers.start(spec);
+                });
         try {
             plugs.started(named);
         } catch (RuntimeException e) {

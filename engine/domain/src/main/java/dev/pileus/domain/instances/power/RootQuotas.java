@@ -3,6 +3,8 @@ package dev.pileus.domain.instances.power;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -44,6 +46,24 @@ final class RootQuotas {
         if (instance.whole() && !size.equals(applied.getOrDefault(instance.id(), ""))) {
             volumes.of(instance).resize(volumes.settings(instance).size());
             applied.compute(instance.id(), (_, _) -> size.isEmpty() ? null : size);
+        }
+    }
+
+    /// Starts an instance with a margin on the quota of a full root disk, since templates and LXC
+    /// create files in it. The margin is added to the quota, so restarts cannot make it grow.
+    void withRoom(StoredInstance instance, Runnable start) {
+        var volume = volumes.of(instance);
+        long used = volume.countedUsage();
+        long quota = used == 0 ? 0 : volume.usage(VolumeDriver.CURRENT).total();
+        if (quota == 0 || PoolVolume.withMargin(used) < quota) {
+            start.run();
+            return;
+        }
+        volume.resize(PoolVolume.withMargin(quota));
+        try {
+            start.run();
+        } finally {
+            volume.resize(quota);
         }
     }
 
