@@ -132,6 +132,12 @@ public final class HostPipe implements AutoCloseable {
         }
     }
 
+    /// Adds the reason that tar omits when the room ends in the middle of a write.
+    private static String explained(String errors) {
+        return errors.replaceAll(
+                "Wrote only \\d+ of \\d+ bytes", "$0: No space left, or disk quota exceeded");
+    }
+
     private static HostPipe start(List<String> command, Redirect input, Redirect output) {
         return start(command, input, output, _ -> false, Sandbox.NONE);
     }
@@ -183,7 +189,8 @@ public final class HostPipe implements AutoCloseable {
             listener.join(code != 0 && code == tolerated ? VERDICT_TIMEOUT : DRAIN_TIMEOUT);
             if (code != 0 && !(code == tolerated && onlyHarmless)) {
                 throw new ApiException(
-                        status, "%s failed: %s".formatted(name, words.isEmpty() ? code : words));
+                        status,
+                        "%s failed: %s".formatted(name, words.isEmpty() ? code : explained(words)));
             }
         } catch (InterruptedException e) {
             throw Interrupts.failure(name + " was interrupted");
