@@ -43,7 +43,10 @@ class CephSharingIT {
 
         assertThat(m3.traces()).isEmpty();
         assertThat(m2.volumes().mount(DISK).resolve("f")).hasContent("kept");
-        assertThat(m2.usage().space().total()).isPositive();
+        await("the manager's first report on the new pool")
+                .atMost(Duration.ofMinutes(1))
+                .ignoreException(ApiException.class)
+                .until(() -> m2.usage().space().total() > 0);
         assertThatThrownBy(first("common")::create)
                 .hasMessageContaining("holds volumes of another server");
         assertThatThrownBy(first("common")::join)
