@@ -65,14 +65,16 @@ class DefinitionsIT {
     @Test
     void createsANetworkOnAllMembers(PileusCluster cluster) {
         for (var member : cluster.members()) {
-            cluster.incus("network", "create", "br7", "--target", member.name());
+            cluster.incus("network", "create", "pltdef0", "--target", member.name());
         }
         assertThat(cluster.incus("network", "list", "--format", "csv")).contains("PENDING");
         refused(
                 "Config key \"bridge.external_interfaces\" is cluster member specific",
-                () -> cluster.incus("network", "create", "br7", "bridge.external_interfaces=eth9"));
-        cluster.incus("network", "create", "br7", "ipv6.address=none");
-        var address = cluster.clientAt("m3", "network", "get", "br7", "ipv4.address");
+                () ->
+                        cluster.incus(
+                                "network", "create", "pltdef0", "bridge.external_interfaces=eth9"));
+        cluster.incus("network", "create", "pltdef0", "ipv6.address=none");
+        var address = cluster.clientAt("m3", "network", "get", "pltdef0", "ipv4.address");
         assertThat(address).matches("10\\.\\d+\\.\\d+\\.1/24");
         refused(
                 "the host has no interface \"pltnone9\"",
@@ -80,18 +82,19 @@ class DefinitionsIT {
                         cluster.incus(
                                 "network",
                                 "set",
-                                "br7",
+                                "pltdef0",
                                 "bridge.external_interfaces=pltnone9",
                                 "--target",
                                 "m2"));
-        cluster.incus("network", "set", "br7", "bgp.ipv4.nexthop", "192.0.2.9", "--target", "m2");
-        assertThat(cluster.incus("network", "show", "br7", "--target", "m2"))
+        cluster.incus(
+                "network", "set", "pltdef0", "bgp.ipv4.nexthop", "192.0.2.9", "--target", "m2");
+        assertThat(cluster.incus("network", "show", "pltdef0", "--target", "m2"))
                 .contains("bgp.ipv4.nexthop: 192.0.2.9", address)
                 .doesNotContain("pltnone9");
         assertThat(cluster.incus("query", "/1.0/cluster"))
-                .contains("\\\"bgp.ipv4.nexthop\\\" property for network \\\"br7\\\"");
-        cluster.incus("network", "delete", "br7");
-        refused("Network not found", () -> cluster.clientAt("m2", "network", "show", "br7"));
+                .contains("\\\"bgp.ipv4.nexthop\\\" property for network \\\"pltdef0\\\"");
+        cluster.incus("network", "delete", "pltdef0");
+        refused("Network not found", () -> cluster.clientAt("m2", "network", "show", "pltdef0"));
     }
 
     @Test
