@@ -202,7 +202,6 @@ final class TransferChecks {
 
     /// Warns of the keys that only snapshots have, and that the target lacks.
     private void checkSnapshots() {
-
         var config = new HashMap<String, String>();
         survey.original().snapshots().forEach(snapshot -> config.putAll(snapshot.config()));
         config.keySet().removeAll(instance.config().keySet());
