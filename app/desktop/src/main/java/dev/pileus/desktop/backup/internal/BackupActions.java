@@ -49,6 +49,10 @@ record BackupActions(
                                         context.image().capabilities().storesBackups()
                                                 && scope(subject).isPresent(),
                                 subject -> scope(subject).ifPresent(this::backUp))
+                        .unless(subject ->
+                                subject instanceof Entity.Volume
+                                        ? context.whyVolumesAreBusy(subject)
+                                        : Optional.empty())
                         .needs(
                                 Right.BACKUPS,
                                 subject ->
