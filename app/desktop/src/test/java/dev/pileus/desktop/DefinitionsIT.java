@@ -197,9 +197,7 @@ class DefinitionsIT {
             window.click("#plan-run");
             awaitPool(window, "late", "Pending");
 
-            cluster.startDaemon("m3");
-            cluster.awaitOnline();
-            window.awaitCondition("m3", MemberStatus.ONLINE);
+            window.revive(cluster, "m3");
             window.dismissNotices();
             window.act("definition.finish", pool);
             window.click("#wizard-next");
@@ -238,8 +236,7 @@ class DefinitionsIT {
             window.click("#wizard-next");
             window.awaitSaid("You can define it now");
 
-            pileus.startDaemon("m3");
-            pileus.awaitOnline();
+            window.revive(pileus, "m3");
             window.awaitSaid("settings on m3 could not be read");
             assertThat(window.node("#plan-run").isDisabled()).isTrue();
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
@@ -77,7 +76,7 @@ class InterruptedChangesIT {
             window.awaitNotice("“books” was not moved.");
             assertThat(ledger(cluster, "m1")).hasContent("kept");
 
-            revive(cluster, target);
+            window.revive(cluster, target);
             window.tryTheRestAgain();
             window.awaitNotice("Moved “books” to " + target + ".");
             assertThat(volumes(cluster)).containsExactly("books," + target);
@@ -133,7 +132,7 @@ class InterruptedChangesIT {
             window.awaitClickable("#cancel-work");
             cluster.killDaemon(home);
             window.awaitNotice("web did not restart.");
-            revive(cluster, home);
+            window.revive(cluster, home);
             window.tryTheRestAgain();
             window.awaitNotice("Restarted web.");
             assertThat(cluster.client("list", "web", "-f", "csv", "-c", "p"))
@@ -147,7 +146,7 @@ class InterruptedChangesIT {
             cluster.killDaemon(home);
             window.click("#wizard-next");
             window.awaitNotice("twin was not created.");
-            revive(cluster, home);
+            window.revive(cluster, home);
             window.tryTheRestAgain();
             window.awaitNotice("Created twin");
             assertThat(cluster.client("list", "-f", "csv", "-c", "n").lines())
@@ -158,18 +157,6 @@ class InterruptedChangesIT {
     /// A member without which the console and the database go on.
     private static String follower(RealCluster cluster) {
         return cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
-    }
-
-    /// A daemon that has just started refuses for a moment.
-    private static void revive(RealCluster cluster, String member) {
-        cluster.startDaemon(member);
-        cluster.awaitOnline();
-        await(member)
-                .atMost(TIMEOUT)
-                .ignoreExceptionsInstanceOf(CommandFailedException.class)
-                .until(() ->
-                        cluster.client("query", "/1.0/storage-pools/default?target=" + member)
-                                .contains("Created"));
     }
 
     private static List<String> volumes(RealCluster cluster) {

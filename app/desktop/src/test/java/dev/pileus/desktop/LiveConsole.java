@@ -27,6 +27,7 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.RealCluster;
 import java.io.Closeable;
@@ -349,6 +350,27 @@ final class LiveConsole extends TestWindow {
                 member + " is " + wanted,
                 TIMEOUT,
                 image -> image.member(member).filter(one -> one.condition() == wanted).isPresent());
+    }
+
+    /// Starts a daemon again, and waits until the cluster and this console get its answers. Both
+    /// can take a moment longer than its status Online.
+    void revive(RealCluster cluster, String member) {
+        cluster.startDaemon(member);
+        cluster.awaitOnline();
+        await(member)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(CommandFailedException.class)
+                .until(() ->
+                        cluster.client("query", "/1.0/storage-pools/default?target=" + member)
+                                .contains("Created"));
+        awaitImage(
+                member + " answers",
+                TIMEOUT,
+                image ->
+                        image.member(member)
+                                .filter(one ->
+                                        one.condition() == MemberStatus.ONLINE && !one.isSilent())
+                                .isPresent());
     }
 
     void awaitImage(String what, Duration limit, Predicate<ClusterImage> condition) {

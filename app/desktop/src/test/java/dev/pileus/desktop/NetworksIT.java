@@ -232,9 +232,7 @@ class NetworksIT {
             window.click("#plan-run");
             awaitNetwork(window, name, "Pending");
 
-            cluster.startDaemon("m3");
-            cluster.awaitOnline();
-            window.awaitCondition("m3", MemberStatus.ONLINE);
+            window.revive(cluster, "m3");
             window.dismissNotices();
             window.act("definition.finish", new Entity.Network("default", name));
             window.click("#wizard-next");
