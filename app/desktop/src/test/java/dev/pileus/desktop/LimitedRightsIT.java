@@ -72,6 +72,7 @@ class LimitedRightsIT {
                             "connect.edit",
                             "connect.mark",
                             "token.check",
+                            "fleet.show",
                             "cloud.build",
                             "sandbox.up",
                             "planfile.open",
