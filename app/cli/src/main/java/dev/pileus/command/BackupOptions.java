@@ -2,11 +2,13 @@ package dev.pileus.command;
 
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,13 +26,18 @@ final class BackupOptions {
             description = "default: gzip")
     String compression = "";
 
+    @Mixin private final ConsistencyOptions consistency = new ConsistencyOptions();
+
     @Parameters(
             paramLabel = "NAME",
             description = "only these instances, with their volumes, and custom volumes")
     List<String> names = new ArrayList<>();
 
     boolean isGiven() {
-        return !projects.isEmpty() || !compression.isEmpty() || !names.isEmpty();
+        return !projects.isEmpty()
+                || !compression.isEmpty()
+                || !names.isEmpty()
+                || !consistency.value().equals(Consistency.DEFAULT);
     }
 
     BackupSettings settings(Path to) {
@@ -38,7 +45,8 @@ final class BackupOptions {
             throw new CommandFailure(Phrase.of("backup.folder.empty"), CommandFailure.USAGE);
         }
         try {
-            return new BackupSettings(to, new BackupScope(projects, names), compression);
+            return new BackupSettings(
+                    to, new BackupScope(projects, names), compression, consistency.value());
         } catch (FailedException wrong) {
             throw new CommandFailure(wrong.words(), CommandFailure.USAGE);
         }

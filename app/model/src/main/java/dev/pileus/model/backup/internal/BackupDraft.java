@@ -2,16 +2,22 @@ package dev.pileus.model.backup.internal;
 
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.FileNames;
+import dev.pileus.base.internal.Sha256;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,13 +28,20 @@ final class BackupDraft implements AutoCloseable {
     private static final int LONGEST_NAME = 80;
     private static final Pattern OWN_FILE =
             Pattern.compile(
-                    "manifest\\.json|definitions\\.json|SHA256SUMS|(instances|volumes)[/\\\\].+\\.(iso|tar(\\.(gz|zst|xz))?)");
+                    "manifest\\.json|definitions\\.json|SHA256SUMS|(images|settings)[/\\\\].+|(instances|volumes)[/\\\\].+\\.(iso|tar(\\.(gz|zst|xz))?)");
 
     private final String id;
     private final Path directory;
 
     /// The name on the server that has claimed each path, by that path in lower case.
     private final Map<String, String> claims = new HashMap<>();
+
+    private final List<BackupAttachment> attachments = new CopyOnWriteArrayList<>();
+
+    /// Writes the content of a file.
+    interface Content {
+        void writeTo(OutputStream file) throws IOException;
+    }
 
     private BackupDraft(String id, Path directory) {
         this.id = id;
@@ -79,6 +92,31 @@ final class BackupDraft implements AutoCloseable {
                 return path;
             }
         }
+    }
+
+    /// Stores a further file for the manifest, or leaves none. Thread-safe.
+    ///
+    /// @param name a portable path below `images/` or `settings/`
+    BackupAttachment attach(String name, Content content) throws IOException {
+        BackupItem.requireWithinBackup(name);
+        var file = directory.resolve(name);
+        var digest = Sha256.newDigest();
+        try (var output = new DigestOutputStream(OwnerFiles.open(file), digest)) {
+            content.writeTo(output);
+            OwnerFiles.sync(file);
+        } catch (IOException | RuntimeException failed) {
+            Files.deleteIfExists(file);
+            throw failed;
+        }
+        var stored =
+                new BackupAttachment(
+                        name, Files.size(file), HexFormat.of().formatHex(digest.digest()));
+        attachments.add(stored);
+        return stored;
+    }
+
+    List<BackupAttachment> attachments() {
+        return List.copyOf(attachments);
     }
 
     /// Gives the backup its final name, and returns it as read from the disk.

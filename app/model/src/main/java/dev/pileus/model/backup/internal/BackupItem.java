@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param uuid `volatile.uuid`; empty if the server sets none
 /// @param file relative to the backup's folder, with `/`; see [StoredBackup#file]
 /// @param running whether the instance, or one that uses the volume, was running
+/// @param capture derived from `running` if a manifest lacks it
+/// @param unpackedBytes the size of the uncompressed archive; 0 if unknown
 /// @param instance the server's record, if the kind is `INSTANCE`
 /// @param volume the server's record, if the kind is `VOLUME`
 public record BackupItem(
@@ -32,6 +34,8 @@ public record BackupItem(
         long bytes,
         String sha256,
         boolean running,
+        Capture capture,
+        long unpackedBytes,
         @Nullable Instance instance,
         @Nullable StorageVolume volume) {
     /// What an archive holds.
@@ -44,6 +48,53 @@ public record BackupItem(
 
     public BackupItem {
         Stream.of(kind, project, name, pool, member, uuid, sha256).forEach(Objects::requireNonNull);
+        requireWithinBackup(file);
+        capture = Objects.requireNonNullElse(capture, unprepared(running));
+    }
+
+    /// Creates the item of an archive that was exported without a snapshot.
+    public BackupItem(
+            Kind kind,
+            String project,
+            String name,
+            String pool,
+            String member,
+            String uuid,
+            String file,
+            long bytes,
+            String sha256,
+            boolean running,
+            @Nullable Instance instance,
+            @Nullable StorageVolume volume) {
+        this(
+                kind,
+                project,
+                name,
+                pool,
+                member,
+                uuid,
+                file,
+                bytes,
+                sha256,
+                running,
+                unprepared(running),
+                0,
+                instance,
+                volume);
+    }
+
+    private static Capture unprepared(boolean running) {
+        return Capture.of(running ? Capture.Method.RUNNING : Capture.Method.STOPPED);
+    }
+
+    /// Returns this item with what its export has found.
+    public BackupItem read(Capture how, long unpacked) {
+        return new BackupItem(
+                kind, project, name, pool, member, uuid, file, bytes, sha256, running, how,
+                unpacked, instance, volume);
+    }
+
+    static void requireWithinBackup(String file) {
         if (!Arrays.stream(file.split("/", -1))
                 .allMatch(part -> FileNames.portable(part).equals(part))) {
             throw new IllegalArgumentException("Not a path within a backup: " + file);

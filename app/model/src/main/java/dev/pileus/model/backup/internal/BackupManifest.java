@@ -15,7 +15,8 @@ public record BackupManifest(
         Source cluster,
         BackupScope scope,
         List<BackupItem> items,
-        List<BackupOmission> omissions) {
+        List<BackupOmission> omissions,
+        List<BackupAttachment> attachments) {
     public static final int VERSION = 1;
     public static final String FILE = "manifest.json";
 
@@ -26,6 +27,19 @@ public record BackupManifest(
         Objects.requireNonNull(scope, "scope");
         items = List.copyOf(items);
         omissions = List.copyOf(omissions);
+        attachments = List.copyOf(Objects.requireNonNullElse(attachments, List.of()));
+    }
+
+    /// Creates the manifest of a backup without attachments.
+    public BackupManifest(
+            int version,
+            Instant startedAt,
+            Instant finishedAt,
+            Source cluster,
+            BackupScope scope,
+            List<BackupItem> items,
+            List<BackupOmission> omissions) {
+        this(version, startedAt, finishedAt, cluster, scope, items, omissions, List.of());
     }
 
     /// The cluster of which a backup was taken.
@@ -57,14 +71,17 @@ public record BackupManifest(
 
     /// Returns the names of the files that the run has written, ending with the manifest.
     public List<String> files() {
-        return Stream.concat(
+        return Stream.of(
                         items.stream().map(BackupItem::file),
+                        attachments.stream().map(BackupAttachment::file),
                         Stream.of(BackupDefinitions.FILE, ChecksumFile.NAME, FILE))
+                .flatMap(names -> names)
                 .toList();
     }
 
-    /// Returns the size of all archives.
+    /// Returns the size of all archives and attachments.
     public long bytes() {
-        return items.stream().mapToLong(BackupItem::bytes).sum();
+        return items.stream().mapToLong(BackupItem::bytes).sum()
+                + attachments.stream().mapToLong(BackupAttachment::bytes).sum();
     }
 }

@@ -222,7 +222,8 @@ public final class BackupPlan implements PlannedChange {
                             source,
                             settings().scope(),
                             items,
-                            omissions);
+                            omissions,
+                            draft.attachments());
             var backup = draft.publish(manifest, definitions);
             var remarks = new ArrayList<>(backup.remarks());
             if (leftovers > 0) {

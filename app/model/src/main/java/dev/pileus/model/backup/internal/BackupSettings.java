@@ -9,7 +9,8 @@ import java.util.Locale;
 /// What to back up, and where to.
 ///
 /// @param compression one of [#COMPRESSIONS]; empty for gzip
-public record BackupSettings(Path folder, BackupScope scope, String compression) {
+public record BackupSettings(
+        Path folder, BackupScope scope, String compression, Consistency consistency) {
     /// The compressions in which a truncated archive is recognized; the first is the default.
     public static final List<String> COMPRESSIONS = List.of("gzip", "zstd", "xz", "none");
 
@@ -23,6 +24,10 @@ public record BackupSettings(Path folder, BackupScope scope, String compression)
                             compression,
                             String.join(", ", COMPRESSIONS)));
         }
+    }
+
+    public BackupSettings(Path folder, BackupScope scope, String compression) {
+        this(folder, scope, compression, Consistency.DEFAULT);
     }
 
     ArchiveFormat format() {
