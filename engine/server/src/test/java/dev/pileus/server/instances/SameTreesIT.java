@@ -1,11 +1,12 @@
 package dev.pileus.server.instances;
 
-import static dev.pileus.server.instances.GeneratedTree.census;
-import static dev.pileus.server.instances.GeneratedTree.shell;
+import static dev.pileus.testkit.GeneratedTree.census;
+import static dev.pileus.testkit.GeneratedTree.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.GeneratedTree;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealBtrfs;

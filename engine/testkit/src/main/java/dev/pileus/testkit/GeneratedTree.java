@@ -1,19 +1,21 @@
-package dev.pileus.server.instances;
+package dev.pileus.testkit;
 
-import dev.pileus.testkit.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// Changes a directory tree at random and describes trees, with the host's own tools.
-final class GeneratedTree {
+public final class GeneratedTree {
     /// The ends of names, as shell words.
     private static final List<String> ENDINGS =
             List.of("", "", "' a,b\\c'", "日本", "$(printf '\\377\\nx')", "x".repeat(120));
 
-    private static final String ACL =
+    /// An ACL that lets user 1001 read, as the value of an extended attribute.
+    static final String ACL =
             "0x0200000001000700ffffffff02000400e903000004000500ffffffff10000500ffffffff20000500ffffffff";
 
     /// Shell commands with `$d` as an existing directory, `$f` as an existing file, `$p` as a new
@@ -37,15 +39,20 @@ final class GeneratedTree {
                     "setfattr -n system.posix_acl_default -v " + ACL + " $d",
                     "subvolume $p; seq $n > $p/f; layer $p $p.layer; subvolume $p/inner; protect $p true");
 
-    private static final String TOOLS =
+    /// Matches the changes that need the host's root, and what the exports of Incus cannot hold: a
+    /// hard link to a symbolic link, and large holes.
+    private static final Pattern HOST_ONLY =
+            Pattern.compile("mknod|ln -s|n \\* 9000|trusted\\.|\\)\\)[GM] ");
+
+    private static final String NO_SUBVOLUMES =
+            "IFS=; subvolume() { mkdir $1; }; layer() { cp -a $1 $2; }; protect() { :; }";
+
+    private static final String SUBVOLUMES =
             """
-            IFS=
             if [ $(stat -f -c %T .) = btrfs ]; then
                 subvolume() { btrfs -q subvolume create $1; }
                 layer() { btrfs -q subvolume snapshot $1 $2; }
                 protect() { btrfs property set -ts $1 ro $2; }
-            else
-                subvolume() { mkdir $1; }; layer() { cp -a $1 $2; }; protect() { :; }
             fi
             """;
 
@@ -56,27 +63,39 @@ final class GeneratedTree {
                     "protect b false; rm -r a b; subvolume a; mkdir b; protect c false; touch c/f; protect c true; protect e true",
                     "rm -r a; touch a; protect e false; protect c false; rm -r c; setfattr -x user.early .");
 
-    private final Path root;
+    private final UnaryOperator<String> shell;
+    private final boolean inContainer;
     private final Random random;
     private final List<String> directories = new ArrayList<>(List.of("."));
     private final List<String> files = new ArrayList<>();
     private int names;
     private int round;
 
-    GeneratedTree(Path root, long seed) {
-        this.root = root;
+    public GeneratedTree(Path root, long seed) {
+        this(script -> shell(root, script), seed, false);
+    }
+
+    /// Creates a tree in the working directory of `shell`, which runs a script.
+    ///
+    /// @param inContainer limits the changes to what an unprivileged container can hold
+    GeneratedTree(UnaryOperator<String> shell, long seed, boolean inContainer) {
+        this.shell = shell;
+        this.inContainer = inContainer;
         this.random = new Random(seed);
     }
 
     /// Makes every kind of change once, at random places. Can be called three times.
-    void change() {
-        var script = new ArrayList<>(List.of(TOOLS, ROUNDS.get(round++)));
+    public void change() {
+        var script =
+                new ArrayList<>(
+                        List.of(NO_SUBVOLUMES, inContainer ? "" : SUBVOLUMES, ROUNDS.get(round++)));
         for (var command : List.of("mkdir ", "subvolume ", "mkdir ")) {
             directories.add(newPath());
             files.add(newPath());
             script.add(command + directories.getLast() + "; seq 50000 > " + files.getLast());
         }
         var changes = new ArrayList<>(CHANGES);
+        changes.removeIf(change -> inContainer && HOST_ONLY.matcher(change).find());
         Collections.shuffle(changes, random);
         for (var change : changes) {
             script.add(
@@ -89,7 +108,7 @@ final class GeneratedTree {
                                     change));
         }
         script.add("rm " + files.remove(random.nextInt(files.size())));
-        shell(root, String.join("\n", script));
+        var _ = shell.apply(String.join("\n", script));
     }
 
     private String newPath() {
@@ -102,7 +121,11 @@ final class GeneratedTree {
 
     /// Lists metadata, contents, attributes and the space of sparse files. Of a huge file, only the
     /// ends are read: its space shows that the rest is a hole.
-    static List<String> census(Path folder, boolean withSubvolumes) {
+    public static List<String> census(Path folder, boolean withSubvolumes) {
+        return census(script -> shell(folder, script), withSubvolumes);
+    }
+
+    static List<String> census(UnaryOperator<String> shell, boolean withSubvolumes) {
         var script =
                 """
                 export LC_ALL=C
@@ -117,12 +140,13 @@ final class GeneratedTree {
                 """;
         var subvolumes =
                 "find . -mindepth 1 -inum 256 -printf '%P ' -exec btrfs property get -ts {} ro ';'";
-        return shell(folder, script.replace("SUBVOLUMES", withSubvolumes ? subvolumes : ""))
+        return shell.apply(script.replace("SUBVOLUMES", withSubvolumes ? subvolumes : ""))
                 .lines()
                 .toList();
     }
 
-    static String shell(Path folder, String script) {
+    /// Runs a script in a folder, and returns its output.
+    public static String shell(Path folder, String script) {
         return Command.of("sh", "-ec", "cd \"$0\"\n" + script, folder.toString()).output();
     }
 }
