@@ -192,6 +192,13 @@ public final class BackupCalls {
         return upload(newVolume(project, pool, member), file, Map.of("name", name), progress);
     }
 
+    /// Uploads the archive of a custom volume while it is written.
+    public Accepted importVolume(
+            String project, String pool, String member, String name, ArchiveWriter archive) {
+        return upload(
+                newVolume(project, pool, member), Transfer.written(archive), Map.of("name", name));
+    }
+
     /// Uploads an ISO file as a custom volume; needs `custom_volume_iso`.
     ///
     /// @param member empty on a shared pool or a standalone server

@@ -91,9 +91,12 @@ public final class VolumeCalls {
 
     /// Creates a snapshot of a volume.
     public Accepted snapshot(String pool, StorageVolume volume, String name) {
-        return calls.send(
-                        snapshots("POST", pool, volume).body(new NewVolumeSnapshot(name, "", null)))
-                .accepted();
+        return snapshot(pool, volume, new NewVolumeSnapshot(name, "", null));
+    }
+
+    /// Creates a snapshot of a volume, with a description or an expiry.
+    public Accepted snapshot(String pool, StorageVolume volume, NewVolumeSnapshot snapshot) {
+        return calls.send(snapshots("POST", pool, volume).body(snapshot)).accepted();
     }
 
     /// Lists the names of a volume's snapshots, in the server's order.

@@ -28,7 +28,7 @@ final class BackupDraft implements AutoCloseable {
     private static final int LONGEST_NAME = 80;
     private static final Pattern OWN_FILE =
             Pattern.compile(
-                    "manifest\\.json|definitions\\.json|SHA256SUMS|(images|settings)[/\\\\].+|(instances|volumes)[/\\\\].+\\.(iso|tar(\\.(gz|zst|xz))?)");
+                    "manifest\\.json|definitions\\.json|SHA256SUMS|settings\\.json|images[/\\\\].+|(instances|volumes)[/\\\\].+\\.(iso|tar(\\.(gz|zst|xz))?)");
 
     private final String id;
     private final Path directory;
@@ -96,7 +96,7 @@ final class BackupDraft implements AutoCloseable {
 
     /// Stores a further file for the manifest, or leaves none. Thread-safe.
     ///
-    /// @param name a portable path below `images/` or `settings/`
+    /// @param name `settings.json`, or a portable path below `images/`
     BackupAttachment attach(String name, Content content) throws IOException {
         BackupItem.requireWithinBackup(name);
         var file = directory.resolve(name);

@@ -133,11 +133,11 @@ record ScopeContents(
                 .toList();
     }
 
-    private record Attachment(Instance user, boolean dependent) {}
+    record Attachment(Instance user, boolean dependent, boolean readOnly) {}
 
     /// Returns the users of each volume, by its label. An instance uses the volume on its own
     /// member; without one there, it may mean any of that name.
-    private Map<String, List<Attachment>> attachments() {
+    Map<String, List<Attachment>> attachments() {
         var byName =
                 volumes.stream()
                         .collect(
@@ -168,7 +168,10 @@ record ScopeContents(
                 var local =
                         named.stream().filter(one -> one.member().equals(user.location())).toList();
                 var attachment =
-                        new Attachment(user, Flags.isOn(disk.getOrDefault("dependent", "")));
+                        new Attachment(
+                                user,
+                                Flags.isOn(disk.getOrDefault("dependent", "")),
+                                Flags.isOn(disk.getOrDefault("readonly", "")));
                 for (var volume : local.isEmpty() ? named : local) {
                     found.computeIfAbsent(volume.label(), _ -> new ArrayList<>()).add(attachment);
                 }
