@@ -11,9 +11,11 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -114,11 +116,27 @@ public final class InstanceCalls {
     ///
     /// @param command must be interactive and wait for its websockets
     public TerminalSession terminal(String project, String name, InstanceExec command) {
-        var request =
-                ApiRequest.of("POST", "instances", name, "exec")
-                        .query("project", project)
-                        .body(command);
-        return TerminalSession.open(calls, calls.send(request).as(Operation.class));
+        return TerminalSession.open(calls, exec(project, name, command));
+    }
+
+    /// Runs a command as root, without a terminal or input, and waits for it. The operation's
+    /// metadata has the exit status as `return`.
+    ///
+    /// @param output receives standard output and standard error, from two threads
+    /// @param abort asked once a second; true kills the command, and returns `StillRunning`
+    public OperationCalls.OperationOutcome execute(
+            String project,
+            String name,
+            List<String> command,
+            OutputStream output,
+            BooleanSupplier abort) {
+        var piped = new InstanceExec(command, Map.of(), true, false, 0, 0, false, 0, 0, "");
+        return PipedCommand.follow(calls, exec(project, name, piped), output, abort);
+    }
+
+    private Operation exec(String project, String name, InstanceExec command) {
+        var request = ApiRequest.of("POST", "instances", name, "exec").query("project", project);
+        return calls.send(request.body(command)).as(Operation.class);
     }
 
     /// Returns the calls for the consoles of an instance.

@@ -35,6 +35,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final Server server;
     private final Route route;
     private final Logins logins;
+    private final @Nullable ClientIdentity identity;
     private final CephServices cephServices;
     private final WorkEvents workEvents = new WorkEvents();
     private volatile ConnectionMark mark;
@@ -61,6 +62,7 @@ public final class ClusterConnection implements AutoCloseable {
         this.client = client;
         this.trust = trust;
         this.server = server;
+        this.identity = identity;
         this.cephServices = cephServices(connection, identity, client.route());
         this.mark = connection.mark();
         client.protect(mark.readOnly());
@@ -115,6 +117,17 @@ public final class ClusterConnection implements AutoCloseable {
 
     public ServerApi api() {
         return client;
+    }
+
+    /// Returns one line with which a child process of the same build connects as this connection
+    /// does. It holds the decrypted client key, so send it only through a pipe. Not API.
+    public String handover() {
+        return Handover.write(current.at(client.endpoints()), route, identity, logins);
+    }
+
+    /// Opens a client from a [#handover], and sends nothing yet. Not API.
+    public static ServerClient takeOver(String handover) {
+        return Handover.open(handover);
     }
 
     /// Returns the reports of what the console does through this connection. Not API.

@@ -175,6 +175,11 @@ public final class Logins {
         }
     }
 
+    /// Returns the console's configuration directory.
+    Path configuration() {
+        return directory.resolveSibling("");
+    }
+
     LoginSession session(SavedConnection connection) {
         return session(file(connection), routes.apply(connection));
     }
