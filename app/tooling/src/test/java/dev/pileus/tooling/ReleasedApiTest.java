@@ -10,6 +10,7 @@ import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,6 +22,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /// Compares the libraries and commands with the lists in `src/test/released`.
 class ReleasedApiTest {
+    private static final String ADVICE = "see \"Released API\" in contributing.md";
+
     @ParameterizedTest
     @ValueSource(classes = {Server.class, IdentityPem.class, ClientException.class, StepPlan.class})
     void keepsTheReleasedTypesOfTheModuleOf(Class<?> type) throws Exception {
@@ -54,16 +57,18 @@ class ReleasedApiTest {
         var file = name + ".txt";
         Files.write(
                 Files.createDirectories(Path.of("target/released")).resolve(file), current.lines());
-        try (var releases = Files.list(Path.of("src/test/released"))) {
-            assertThat(releases.filter(Files::isDirectory).toList())
-                    .isNotEmpty()
-                    .allSatisfy(release -> {
-                        var released = Signatures.parse(Files.readAllLines(release.resolve(file)));
-                        assertThat(released.byOwner()).isNotEmpty();
-                        assertThat(current.breaksSince(released))
-                                .as("see \"Released API\" in contributing.md")
-                                .isEmpty();
-                    });
+        var releases = new ArrayList<Signatures>();
+        try (var folders = Files.list(Path.of("src/test/released"))) {
+            for (var folder : folders.filter(Files::isDirectory).toList()) {
+                releases.add(Signatures.parse(Files.readAllLines(folder.resolve(file))));
+            }
         }
+        assertThat(releases)
+                .isNotEmpty()
+                .allSatisfy(released -> {
+                    assertThat(released.byOwner()).isNotEmpty();
+                    assertThat(current.breaksSince(released)).as(ADVICE).isEmpty();
+                });
+        assertThat(current.leaksSince(releases)).as(ADVICE).isEmpty();
     }
 }

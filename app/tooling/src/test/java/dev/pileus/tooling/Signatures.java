@@ -13,21 +13,25 @@ import java.lang.reflect.TypeVariable;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Lists what callers rely on, as lines of text for each type or command.
 record Signatures(Map<String, Set<String>> byOwner) {
     private static final String REQUIRES = "requires ";
+    private static final Pattern INTERNAL_TYPE = Pattern.compile("[\\w.]+\\.internal\\.[\\w.$]+");
     private static final Set<String> OF_OBJECT =
             Set.of("equals(Object)", "hashCode()", "toString()");
 
-    /// Reads the accessible types of a jar or class folder, except those in `internal` packages.
+    /// Reads the accessible types of a jar or class folder. Of those in `internal` packages, it
+    /// reads the ones that a caller reaches through the signatures of the others.
     static Signatures of(Path classes, ClassLoader loader)
             throws IOException, ClassNotFoundException {
         if (Files.isRegularFile(classes)) {
@@ -35,21 +39,57 @@ record Signatures(Map<String, Set<String>> byOwner) {
                 return of(jar.getPath("/"), loader);
             }
         }
-        var types = new TreeMap<String, Set<String>>();
+        var pending = new ArrayDeque<Class<?>>();
         try (var files = Files.walk(classes)) {
             for (var file : files.toList()) {
                 var name = classes.relativize(file).toString().replaceAll("[/\\\\]", ".");
-                if (name.endsWith(".class")
-                        && !name.contains("-")
-                        && !name.contains(".internal.")) {
-                    var type = Class.forName(name.replaceAll("\\.class$", ""), false, loader);
-                    if (isAccessible(type)) {
-                        types.put(type.getName(), describe(type));
-                    }
+                if (name.endsWith(".class") && !name.contains("-") && !isInternal(name)) {
+                    pending.add(Class.forName(name.replaceAll("\\.class$", ""), false, loader));
                 }
             }
         }
+        var types = new TreeMap<String, Set<String>>();
+        while (!pending.isEmpty()) {
+            var type = pending.remove();
+            if (isAccessible(type) && !types.containsKey(type.getName())) {
+                var lines = describe(type);
+                types.put(type.getName(), lines);
+                pending.addAll(internalTypesIn(lines, loader));
+            }
+        }
         return new Signatures(types);
+    }
+
+    private static List<Class<?>> internalTypesIn(Set<String> lines, ClassLoader loader)
+            throws ClassNotFoundException {
+        var types = new ArrayList<Class<?>>();
+        var names = INTERNAL_TYPE.matcher(String.join("\n", lines));
+        while (names.find()) {
+            types.add(Class.forName("dev.pileus." + names.group(), false, loader));
+        }
+        return types;
+    }
+
+    private static boolean isInternal(String name) {
+        return name.contains(".internal.");
+    }
+
+    /// Returns the internal types that signatures name and that are in none of the releases.
+    List<String> leaksSince(List<Signatures> releases) {
+        return byOwner.keySet().stream()
+                .filter(Signatures::isInternal)
+                .filter(type -> releases.stream().noneMatch(old -> old.byOwner.containsKey(type)))
+                .map(type -> type + " is named by " + usersOf(type))
+                .toList();
+    }
+
+    private List<String> usersOf(String type) {
+        var name = type.substring("dev.pileus.".length());
+        return byOwner.entrySet().stream()
+                .filter(owner -> !owner.getKey().equals(type))
+                .filter(owner -> owner.getValue().stream().anyMatch(line -> line.contains(name)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// Parses the result of [#lines].

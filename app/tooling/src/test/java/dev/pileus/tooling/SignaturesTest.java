@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SignaturesTest {
     @TempDir Path folder;
@@ -63,6 +64,38 @@ class SignaturesTest {
         assertThat(read(compile("sample.internal", "class A {}")).lines()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "interface A { java.util.List<? extends Hidden.X>[] f(); }",
+                "class A { protected A(Hidden.X x) {} }",
+                "class A { public Hidden.X x; }",
+                "interface A extends Hidden.X {}",
+                "interface A<T extends Hidden.X> {}"
+            })
+    void reportsANewLeakAndTheTypesBehindIt(String offered) throws Exception {
+        var hidden = "interface X { Y y(); } record Y() {} record Unnamed() {}";
+        var before = withInternals("class A { Hidden.X x; }", hidden);
+        var after = withInternals(offered, hidden);
+
+        assertThat(after.leaksSince(List.of(before)))
+                .map(leak -> leak.replaceAll(".*Hidden.(\\w+) is named by .*", "$1"))
+                .containsExactly("X", "Y");
+        assertThat(after.leaksSince(List.of(before, after))).isEmpty();
+    }
+
+    @Test
+    void reportsABreakOfAnInternalTypeThatCallersReach() throws Exception {
+        var offered = "interface A { Hidden.X f(); }";
+        var before = withInternals(offered, "record X(Y y) {} enum Y { P } enum Z { P }");
+        var after = withInternals(offered, "record X(Y y) {} enum Y { P, Q } enum Z { Q }");
+
+        assertThat(after.breaksSince(before))
+                .singleElement()
+                .asString()
+                .endsWith("Hidden$Y changed or lost: constants(P)");
+    }
+
     @Test
     void readsAJarLikeAFolder() throws Exception {
         var classes = compile("sample", "record A(int x) {}");
@@ -77,12 +110,23 @@ class SignaturesTest {
         return read(compile("sample", after)).breaksSince(release);
     }
 
+    private Signatures withInternals(String offered, String hidden) throws Exception {
+        var classes = Files.createTempDirectory(folder, "classes");
+        var internal = "dev.pileus.sample.internal";
+        compile(classes, "package " + internal + ";", "Hidden", hidden);
+        return read(compile(classes, "package sample; import " + internal + ".*;", "Api", offered));
+    }
+
     private Path compile(String packageName, String types) throws IOException {
         var classes = Files.createTempDirectory(folder, "classes");
+        return compile(classes, "package " + packageName + ";", "Api", types);
+    }
+
+    private Path compile(Path classes, String head, String name, String types) throws IOException {
         var source =
                 Files.writeString(
-                        folder.resolve("Api.java"),
-                        "package %s; public interface Api { %s }".formatted(packageName, types));
+                        folder.resolve(name + ".java"),
+                        "%s public interface %s { %s }".formatted(head, name, types));
         run(
                 "javac",
                 "-proc:none",
