@@ -5,13 +5,18 @@ import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.api.NewImage;
 import dev.pileus.api.Project;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import okhttp3.MultipartBody;
+import okhttp3.MultipartReader;
 import org.jspecify.annotations.Nullable;
 
 /// Manages images and their aliases through `/1.0/images`.
@@ -19,6 +24,8 @@ public final class ImageCalls {
     /// The timeout of an image upload; long because images can have gigabytes, and networks may be
     /// slow.
     private static final Duration UPLOAD = Duration.ofHours(6);
+
+    private static final Pattern PART_NAME = Pattern.compile("\\bname=\"?([\\w.]+)");
 
     private final Calls calls;
 
@@ -126,14 +133,41 @@ public final class ImageCalls {
     ///
     /// @param progress receives the number of bytes relayed so far
     public Accepted copy(ImageCalls from, Image image, String project, LongConsumer progress) {
-        var source =
-                ApiRequest.of("GET", "images", image.fingerprint(), "export")
-                        .query("project", image.project());
+        var source = export(image.project(), image.fingerprint());
         try (var response = new Transfer(from.calls, source).get()) {
             return creation(project)
                     .put(Transfer.relayBody(response, progress), Map.of())
                     .accepted();
         }
+    }
+
+    /// Downloads the file of a unified image, or the two of a split one.
+    ///
+    /// @param reader receives each file's content with its name: `metadata` and then `rootfs` or
+    ///   `rootfs.img` for a split image, and an empty one for a unified image
+    public void download(
+            String project, String fingerprint, BiConsumer<String, InputStream> reader) {
+        var transfer = new Transfer(calls, export(project, fingerprint));
+        try (var response = transfer.get()) {
+            var type = response.body().contentType();
+            if (type == null || !type.type().equals("multipart")) {
+                reader.accept("", response.body().byteStream());
+                return;
+            }
+            var parts = new MultipartReader(response.body());
+            for (var part = parts.nextPart(); part != null; part = parts.nextPart()) {
+                var name =
+                        PART_NAME.matcher(
+                                String.valueOf(part.headers().get("Content-Disposition")));
+                reader.accept(name.find() ? name.group(1) : "", part.body().inputStream());
+            }
+        } catch (IOException e) {
+            throw transfer.lost(e);
+        }
+    }
+
+    private static ApiRequest export(String project, String fingerprint) {
+        return ApiRequest.of("GET", "images", fingerprint, "export").query("project", project);
     }
 
     /// Asks the server to download an image from a remote source, or to create one from an

@@ -285,6 +285,11 @@ public final class Capabilities {
                 : List.of(MemberRole.EVENT_HUB, MemberRole.OVN_CHASSIS);
     }
 
+    /// Returns whether a scriptlet can decide what each client sees.
+    public boolean hasAuthorizationScriptlet() {
+        return server.has("authorization_scriptlet");
+    }
+
     public boolean hasClusterGroups() {
         return server.has("clustering_groups");
     }

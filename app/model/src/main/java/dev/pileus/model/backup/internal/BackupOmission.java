@@ -31,6 +31,8 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         CANCELLED(true),
         UNMATCHED(true),
         MOVED(true),
+        SETTINGS_UNREAD(true),
+        SETTINGS_HIDDEN(false),
         APPEARED(false),
         DELETED(false),
         SHARED_VOLUME(false),
@@ -49,6 +51,10 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         /// what was created or deleted during the run.
         public boolean isFault() {
             return fault;
+        }
+
+        private String key() {
+            return (name().startsWith("SETTINGS") ? "backupsettings." : "backup.omission.") + id();
         }
 
         @JsonValue
@@ -86,7 +92,7 @@ public record BackupOmission(Reason reason, String subject, String detail) {
                         .toList();
         return new Remark(
                 reason.isFault() ? Tone.DANGER : Tone.CAUTION,
-                Phrase.of("backup.omission." + reason.id(), Phrase.firstOf(subjects, NAMED, ", ")),
+                Phrase.of(reason.key(), Phrase.firstOf(subjects, NAMED, ", ")),
                 Phrase.firstOf(details, NAMED, "\n"));
     }
 }

@@ -2,15 +2,15 @@ package dev.pileus.model.backup.internal;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
+import dev.pileus.api.Image;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupOmission.Reason;
 import dev.pileus.model.server.Capabilities;
-import dev.pileus.model.store.internal.IdentityView;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -18,18 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// What a backup will hold and lack, as read from the cluster.
 ///
 /// @param members empty for a standalone server
 /// @param reachable the settings of the members that answer; a standalone server has the name `""`
 /// @param candidates what can be exported
+/// @param settings empty unless the scope is everything
 record BackupSurvey(
         Server server,
         List<String> members,
         Map<String, Map<String, String>> reachable,
         ScopeContents inventory,
         List<BackupCandidate> candidates,
+        SavedSettings settings,
         List<BackupOmission> omissions) {
     static final String STAGING_VOLUME = "storage.backups_volume";
     private static final List<String> SERVER_VOLUMES =
@@ -59,10 +62,12 @@ record BackupSurvey(
                         ? Map.of("", server.config())
                         : SurveyReads.byKey(online, member -> probe(api, member));
         var inventory = ScopeContents.read(api, scope, reads);
-        if (isRestricted(server, api.firstEndpoint(), inventory.projects())
-                || isPartialIdentity(api, server, reads)) {
-            reads.omit(Reason.PARTIAL_VIEW, "", "");
-        }
+        boolean seesSettings = BackupAccess.check(api, server, inventory, reads);
+        var settings =
+                scope.isEverything()
+                        ? new SettingsReader(api, reads, seesSettings)
+                                .read(server.config(), reachable, listed, inventory)
+                        : SavedSettings.NONE;
         var selected = inventory.selected();
         members.stream()
                 .filter(member -> !reachable.containsKey(member))
@@ -86,7 +91,13 @@ record BackupSurvey(
             omitBuckets(api, inventory, reads);
         }
         return new BackupSurvey(
-                server, members, reachable, inventory, List.copyOf(candidates), reads.omissions());
+                server,
+                members,
+                reachable,
+                inventory,
+                List.copyOf(candidates),
+                settings,
+                reads.omissions());
     }
 
     /// Returns a member's settings; empty if it does not answer.
@@ -99,25 +110,6 @@ record BackupSurvey(
                     ? Optional.of(Map.of())
                     : Optional.empty();
         }
-    }
-
-    /// Returns whether lists may be filtered for this client. Servers show their addresses only to
-    /// administrators, and an authorization scriptlet can hide anything from a remote client.
-    static boolean isRestricted(Server server, Endpoint endpoint, List<Project> projects) {
-        var method = server.authUserMethod();
-        boolean remote =
-                method.isEmpty() ? endpoint instanceof Endpoint.Https : !method.equals("unix");
-        var keys = server.config().keySet();
-        boolean hidesAddress =
-                !keys.contains("core.https_address") && !keys.contains("cluster.https_address");
-        return (remote && (hidesAddress || keys.contains("authorization.scriptlet")))
-                || projects.stream().noneMatch(one -> one.name().equals(Project.DEFAULT));
-    }
-
-    private static boolean isPartialIdentity(ServerApi api, Server server, SurveyReads reads) {
-        return reads.get("auth/identities/current", () -> IdentityView.read(api, server))
-                .filter(view -> view.mayMiss(""))
-                .isPresent();
     }
 
     private static Optional<Reason> hindrance(
@@ -174,6 +166,33 @@ record BackupSurvey(
     /// uncompressed export whose client has gone.
     boolean streams(ArchiveFormat format) {
         return format == ArchiveFormat.GZIP && Capabilities.of(server).streamsExports();
+    }
+
+    /// Returns the size of the images, of which one that several projects have is stored once.
+    long imageBytes() {
+        return settings.images().stream()
+                .collect(Collectors.toMap(Image::fingerprint, Image::size, Math::max))
+                .values()
+                .stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /// Says what a backup holds beside its archives and definitions.
+    List<Remark> settingsNotes() {
+        return inventory.scope().isEverything()
+                ? List.of(
+                        Remark.neutral(
+                                "backupsettings.saved",
+                                settings.clients().size(),
+                                settings.images().size(),
+                                new Phrase.Bytes(imageBytes())))
+                : List.of();
+    }
+
+    /// Returns whether the identity sees its scope, but perhaps not what that shares with others.
+    boolean hidesSettings() {
+        return omissions.contains(new BackupOmission(Reason.SETTINGS_HIDDEN, "", ""));
     }
 
     /// Returns the server that packs an archive: for a volume of a shared pool, the one that is

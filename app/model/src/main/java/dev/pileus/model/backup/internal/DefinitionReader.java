@@ -11,9 +11,11 @@ import dev.pileus.model.backup.internal.BackupDefinitions.Resource;
 import dev.pileus.model.server.Capabilities;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -43,9 +45,11 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
         var groups =
                 survey.members().isEmpty() || !capabilities().hasClusterGroups()
                         ? List.<ClusterGroup>of()
-                        : reads.list("cluster/groups", api.groups()::list);
+                        : readShared("cluster/groups", api.groups()::list).orElse(List.of());
+        var ofNetworks = SurveyReads.each(networks, this::below);
         var resources =
                 Stream.of(
+                        integrations(ofNetworks),
                         SurveyReads.each(
                                 networkOwners,
                                 owner ->
@@ -59,7 +63,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                         SurveyReads.each(
                                 withDefault(inventory.owners("features.networks.zones")),
                                 this::zones),
-                        SurveyReads.each(networks, this::below),
+                        ofNetworks,
                         SurveyReads.each(projects, this::placementGroups));
         return new BackupDefinitions(
                 projects,
@@ -70,8 +74,29 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                 resources.flatMap(List::stream).toList());
     }
 
-    private static List<String> withDefault(List<String> projects) {
-        return Stream.concat(Stream.of(Project.DEFAULT), projects.stream()).distinct().toList();
+    /// Adds the default project, unless the identity is known not to see it.
+    private List<String> withDefault(List<String> projects) {
+        return Stream.concat(Stream.of(Project.DEFAULT), projects.stream())
+                .distinct()
+                .filter(one -> !survey.hidesSettings() || survey.inventory().hasProject(one))
+                .toList();
+    }
+
+    /// Returns the network integrations of a whole cluster, or those that some peers name. Leaves
+    /// out one whose keys the server hides.
+    private List<Resource> integrations(List<Resource> peers) {
+        boolean all = survey.inventory().scope().isEverything();
+        var named =
+                peers.stream()
+                        .flatMap(one ->
+                                one.entry().findValuesAsString("target_integration").stream())
+                        .toList();
+        return (all || !named.isEmpty()
+                        ? entries("network_integrations", "", "network-integrations")
+                        : Stream.<Resource>empty())
+                .filter(one -> all || named.contains(one.entry().path("name").asString("")))
+                .filter(one -> !survey.hidesSettings() || !one.entry().path("config").isEmpty())
+                .toList();
     }
 
     private PerMember<StoragePool> withMembers(StoragePool pool) {
@@ -106,13 +131,18 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
         return SurveyReads.byKey(
                 locations.stream().filter(survey.reachable()::containsKey).toList(),
                 member ->
-                        reads.get(
+                        readShared(
                                 path + "?target=" + member,
                                 () -> {
                                     var own = new TreeMap<>(read.apply(member));
                                     own.entrySet().removeAll(shared.entrySet());
                                     return own;
                                 }));
+    }
+
+    /// Reads what only an administrator is sure to see.
+    private <T> Optional<T> readShared(String path, Supplier<T> request) {
+        return survey.hidesSettings() ? SurveyReads.optional(request) : reads.get(path, request);
     }
 
     private Stream<Resource> below(Network network) {
@@ -129,6 +159,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
             case "ovn" ->
                     Stream.of(
                                     read.apply("network_forward", "forwards"),
+                                    read.apply("network_load_balancer_pool", "load-balancer-pools"),
                                     read.apply("network_load_balancer", "load-balancers"),
                                     read.apply("network_peer", "peers"))
                             .flatMap(Function.identity());

@@ -68,6 +68,10 @@ record ScopeContents(
                 .toList();
     }
 
+    boolean hasProject(String name) {
+        return projects.stream().anyMatch(one -> one.name().equals(name));
+    }
+
     /// Returns all that was listed, also outside the scope.
     List<BackupCandidate> all() {
         return Stream.concat(instances.stream().map(BackupCandidate::of), volumes.stream())
