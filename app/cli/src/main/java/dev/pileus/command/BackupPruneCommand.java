@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "prune",
         description = {
-            "Deletes the backups that no --keep option keeps, but never the last good copy of an instance or volume. Needs no cluster.",
+            "Deletes the backups that no --keep option keeps, except for the last good copy of each instance and volume. Needs no cluster.",
             "Exits with 1 if it finds damage, or cannot delete."
         })
 final class BackupPruneCommand extends ConsoleCommand {

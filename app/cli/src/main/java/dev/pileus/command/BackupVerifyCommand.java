@@ -5,6 +5,7 @@ import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Compares every file of the backups with its checksum. Needs no cluster.",
-            "Exits with 0 if all are complete and intact, and with 1 otherwise or if there is none."
+            "Exits with 0 if all are intact, and complete or thinned, and with 1 otherwise or if there is none."
         })
 final class BackupVerifyCommand extends ConsoleCommand {
     @Option(
@@ -33,7 +34,12 @@ final class BackupVerifyCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) {
         var folder = new BackupFolder(from);
-        var backups = ids.isEmpty() ? folder.list() : ids.stream().map(folder::read).toList();
+        var backups =
+                ids.isEmpty()
+                        ? folder.list()
+                        : ids.stream()
+                                .map(id -> folder.read(id, invocation.clock().instant()))
+                                .toList();
         if (backups.isEmpty()) {
             throw new CommandFailure(Phrase.of("backup.none", from.toString()));
         }
@@ -58,9 +64,8 @@ final class BackupVerifyCommand extends ConsoleCommand {
         invocation.println(Phrase.of("backup.verify.intact", backup.id()));
         // Reads the state again, since the verification may have cleared a mark of damage.
         var current = new BackupFolder(from).read(String.valueOf(backup.directory().getFileName()));
-        if (!current.isComplete()) {
-            PlanText.remarks(current.remarks(), invocation.messages()).forEach(invocation::println);
-        }
-        return current.isComplete();
+        var remarks = current.remarks().stream().filter(one -> one.tone() != Tone.OK).toList();
+        PlanText.remarks(remarks, invocation.messages()).forEach(invocation::println);
+        return current.isComplete() || current.state() == StoredBackup.State.THINNED;
     }
 }

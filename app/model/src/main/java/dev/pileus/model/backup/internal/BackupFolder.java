@@ -30,9 +30,10 @@ public record BackupFolder(Path path) {
                     .withResolverStyle(ResolverStyle.STRICT)
                     .withZone(ZoneOffset.UTC);
     static final String INCOMPLETE = "-incomplete";
+    static final String THINNED = "-thinned";
     static final String PARTIAL = ".partial";
     private static final Pattern NAME =
-            Pattern.compile("(\\d{8}T\\d{6}Z)(-incomplete|\\.partial)?");
+            Pattern.compile("(\\d{8}T\\d{6}Z)(-incomplete|-thinned(?:-\\d+)?|\\.partial)?");
 
     /// The right to add and delete backups. The system releases it when the process ends.
     public interface Lock extends AutoCloseable {
@@ -60,13 +61,31 @@ public record BackupFolder(Path path) {
                 .flatMap(entry -> read(entry).stream());
     }
 
-    /// Returns the backup with an ID or folder name; `latest` is the newest that has ended.
+    /// Returns the backup with an ID or folder name, without regard to the time.
     public StoredBackup read(String id) {
-        var names = List.of(id, id + INCOMPLETE, id + PARTIAL);
-        return named(name -> id.equals("latest") ? !name.endsWith(PARTIAL) : names.contains(name))
-                .findFirst()
-                .orElseThrow(() ->
-                        new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
+        return read(id, Instant.MAX);
+    }
+
+    /// Returns the backup with an ID or folder name. `latest` is the newest that has ended and is
+    /// not thinned; one that is dated in the future only if there is no other.
+    public StoredBackup read(String id, Instant now) {
+        Predicate<String> whole = name -> !name.endsWith(PARTIAL) && !name.contains(THINNED);
+        var found =
+                id.equals("latest")
+                        ? named(whole)
+                                .filter(one -> !one.isFuture(now))
+                                .findFirst()
+                                .or(() -> named(whole).findFirst())
+                        : named(name -> name.equals(id) || idOf(name).equals(id))
+                                .min(Comparator.comparing(StoredBackup::directory));
+        return found.orElseThrow(
+                () -> new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
+    }
+
+    /// Returns the ID in the name of a backup's folder; an empty text for any other name.
+    public static String idOf(String name) {
+        var parts = NAME.matcher(name);
+        return parts.matches() ? parts.group(1) : "";
     }
 
     /// Reads the folder of one backup, which may have been copied under another name.
@@ -102,9 +121,7 @@ public record BackupFolder(Path path) {
                 json.writeValueAsString(definitions) + "\n");
         OwnerFiles.write(
                 directory.resolve(BackupManifest.FILE), json.writeValueAsString(manifest) + "\n");
-        OwnerFiles.write(
-                directory.resolve(ChecksumFile.NAME),
-                ChecksumFile.text(directory, manifest.items()));
+        ChecksumFile.write(directory, manifest);
     }
 
     FailedException unwritable(IOException failure) {

@@ -33,6 +33,7 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         MOVED(true),
         SETTINGS_UNREAD(true),
         SETTINGS_HIDDEN(false),
+        THINNED(true),
         APPEARED(false),
         DELETED(false),
         SHARED_VOLUME(false),

@@ -61,7 +61,7 @@ public record BackupSummary(
             case COMPLETE -> Tone.OK;
             case INCOMPLETE -> Tone.CAUTION;
             case DAMAGED -> Tone.DANGER;
-            case PARTIAL, NEWER -> Tone.NEUTRAL;
+            case THINNED, PARTIAL, NEWER -> Tone.NEUTRAL;
         };
     }
 }

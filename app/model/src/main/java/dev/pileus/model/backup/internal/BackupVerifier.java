@@ -48,9 +48,10 @@ public final class BackupVerifier {
     private static List<Phrase> problems(StoredBackup current, LongConsumer progress) {
         var problems = new ArrayList<Phrase>();
         long read = 0;
-        for (var item : current.items()) {
+        for (var item : current.manifest().map(BackupVerifier::listed).orElse(List.of())) {
             long before = read;
-            verify(current, item, done -> progress.accept(before + done)).ifPresent(problems::add);
+            verify(current.directory(), item, done -> progress.accept(before + done))
+                    .ifPresent(problems::add);
             read += item.bytes();
         }
         return current.manifest().isEmpty() ? current.problems() : List.copyOf(problems);
@@ -59,12 +60,29 @@ public final class BackupVerifier {
     /// Reads one archive, and returns its damage if it has any.
     public static Optional<Phrase> verify(
             StoredBackup backup, BackupItem item, LongConsumer progress) {
-        return checkSize(backup.directory(), item)
-                .or(() -> checkContent(backup.file(item), item, progress));
+        return verify(backup.directory(), asFile(item), progress);
     }
 
-    /// Checks that an archive is a file of the recorded size, to which no link leads.
-    static Optional<Phrase> checkSize(Path directory, BackupItem item) {
+    private static Optional<Phrase> verify(
+            Path directory, BackupAttachment item, LongConsumer progress) {
+        return checkSize(directory, item)
+                .or(() -> checkContent(directory.resolve(item.file()), item, progress));
+    }
+
+    /// Returns all files whose size and checksum a manifest records.
+    static List<BackupAttachment> listed(BackupManifest manifest) {
+        return Stream.concat(
+                        manifest.items().stream().map(BackupVerifier::asFile),
+                        manifest.attachments().stream())
+                .toList();
+    }
+
+    private static BackupAttachment asFile(BackupItem item) {
+        return new BackupAttachment(item.file(), item.bytes(), item.sha256());
+    }
+
+    /// Checks that a file has the recorded size, and that no link leads to it.
+    static Optional<Phrase> checkSize(Path directory, BackupAttachment item) {
         try {
             var file = directory.resolve(item.file());
             if (!file.toRealPath().startsWith(directory.toRealPath())
@@ -83,7 +101,7 @@ public final class BackupVerifier {
     }
 
     private static Optional<Phrase> checkContent(
-            Path file, BackupItem item, LongConsumer progress) {
+            Path file, BackupAttachment item, LongConsumer progress) {
         var digest = Sha256.newDigest();
         try (var input = Files.newInputStream(file)) {
             var buffer = new byte[BUFFER];

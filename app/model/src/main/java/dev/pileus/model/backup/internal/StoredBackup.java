@@ -8,6 +8,7 @@ import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +22,26 @@ import tools.jackson.core.JacksonException;
 /// @param id the start in UTC, such as `20261229T020000Z`
 /// @param manifest empty if it is missing, damaged or of a newer format
 /// @param problems why the state is `PARTIAL`, `DAMAGED` or `NEWER`
+/// @param resaved the text files that are unchanged but for line ends or a byte order mark
 public record StoredBackup(
         String id,
         Path directory,
         State state,
         Optional<BackupManifest> manifest,
-        List<Phrase> problems) {
+        List<Phrase> problems,
+        List<String> resaved) {
     public StoredBackup {
         problems = List.copyOf(problems);
+        resaved = List.copyOf(resaved);
+    }
+
+    public StoredBackup(
+            String id,
+            Path directory,
+            State state,
+            Optional<BackupManifest> manifest,
+            List<Phrase> problems) {
+        this(id, directory, state, manifest, problems, List.of());
     }
 
     /// How far a backup can be relied on.
@@ -36,6 +49,8 @@ public record StoredBackup(
         COMPLETE,
         /// Lacks what its manifest names; the archives that it has are whole.
         INCOMPLETE,
+        /// Was reduced by retention to the last copies in it, which are whole.
+        THINNED,
         /// Is being written, or its run was killed.
         PARTIAL,
         DAMAGED,
@@ -64,14 +79,15 @@ public record StoredBackup(
                 return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
             }
             var manifest = Json.mapper().treeToValue(tree, BackupManifest.class);
-            return ChecksumFile.mismatch(directory, manifest.items())
+            var sums = ChecksumFile.compare(directory, manifest);
+            return sums.changed()
                     .map(file ->
                             unusable(
                                     id,
                                     directory,
                                     State.DAMAGED,
                                     Phrase.of("backup.file.changed", file)))
-                    .orElseGet(() -> withArchives(id, directory, manifest));
+                    .orElseGet(() -> withArchives(id, directory, manifest, sums.resaved()));
         } catch (JacksonException e) {
             return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
         } catch (IOException e) {
@@ -79,21 +95,32 @@ public record StoredBackup(
         }
     }
 
-    private static StoredBackup withArchives(String id, Path directory, BackupManifest manifest) {
+    private static StoredBackup withArchives(
+            String id, Path directory, BackupManifest manifest, List<String> resaved) {
         var problems =
-                manifest.items().stream()
+                BackupVerifier.listed(manifest).stream()
                         .flatMap(item -> BackupVerifier.checkSize(directory, item).stream())
                         .toList();
         if (problems.isEmpty() && DamageMark.isSet(directory)) {
             problems = List.of(Phrase.of("retention.marked"));
         }
-        var intact = manifest.isComplete() ? State.COMPLETE : State.INCOMPLETE;
         return new StoredBackup(
                 id,
                 directory,
-                problems.isEmpty() ? intact : State.DAMAGED,
+                problems.isEmpty() ? intactState(manifest) : State.DAMAGED,
                 Optional.of(manifest),
-                problems);
+                problems,
+                resaved);
+    }
+
+    private static State intactState(BackupManifest manifest) {
+        if (manifest.isComplete()) {
+            return State.COMPLETE;
+        }
+        return manifest.omissions().stream()
+                        .anyMatch(one -> one.reason() == BackupOmission.Reason.THINNED)
+                ? State.THINNED
+                : State.INCOMPLETE;
     }
 
     private static StoredBackup unusable(String id, Path directory, State state, Phrase problem) {
@@ -116,20 +143,35 @@ public record StoredBackup(
         var summary =
                 new Remark(
                         isComplete() ? Tone.OK : Tone.DANGER,
-                        Phrase.of(
-                                isComplete()
-                                        ? "backup.result.complete"
-                                        : "backup.result.incomplete",
-                                id),
+                        Phrase.of("backup.result." + state.id(), id),
                         Phrase.of(
                                 "backup.result.detail",
                                 directory.toString(),
                                 items().size(),
                                 new Phrase.Bytes(manifest.get().bytes())));
-        return Stream.concat(
+        return Stream.of(
                         Stream.of(summary),
-                        BackupOmission.remarks(manifest.get().omissions()).stream())
+                        resavedRemark().stream(),
+                        BackupOmission.remarks(manifest.get().omissions()).stream(),
+                        Capture.remarks(items()).stream())
+                .flatMap(some -> some)
                 .toList();
+    }
+
+    /// Names the files that `sha256sum -c` rejects although their content is unchanged.
+    private Optional<Remark> resavedRemark() {
+        return Optional.of(Remark.caution("backup.file.resaved", String.join(", ", resaved)))
+                .filter(_ -> !resaved.isEmpty());
+    }
+
+    /// Returns whether a wrong clock has dated the backup, so that its age is unknown.
+    public boolean isFuture(Instant now) {
+        return isFuture(startedAt(), now);
+    }
+
+    /// Allows for the clocks of two computers that differ a little.
+    public static boolean isFuture(Instant moment, Instant now) {
+        return moment.minus(Duration.ofMinutes(5)).isAfter(now);
     }
 
     public Instant startedAt() {

@@ -1,6 +1,7 @@
 package dev.pileus.model.backupjob.internal;
 
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.internal.Observations;
@@ -85,23 +86,19 @@ public record BackupStatus(
 
     /// Returns whether a backup is older than the set-up allows, or dated in the future.
     public boolean isOld(Instant startedAt, Instant now) {
-        return isFuture(startedAt, now)
+        return StoredBackup.isFuture(startedAt, now)
                 || setup.filter(one -> startedAt.plus(one.maximumAge()).isBefore(now)).isPresent();
     }
 
     /// Returns a text such as "3 h ago".
     public static Phrase age(Instant startedAt, Instant now) {
         var age = Duration.between(startedAt, now).truncatedTo(ChronoUnit.MINUTES);
-        if (isFuture(startedAt, now)) {
+        if (StoredBackup.isFuture(startedAt, now)) {
             return Phrase.of("backupjob.age.future");
         }
         return age.toMinutes() < 2
                 ? Phrase.of("backupjob.age.now")
                 : Phrase.of("backupjob.age", age);
-    }
-
-    private static boolean isFuture(Instant moment, Instant now) {
-        return moment.isAfter(now.plus(Duration.ofMinutes(5)));
     }
 
     private boolean isOfSchedule(RecordedRun run) {

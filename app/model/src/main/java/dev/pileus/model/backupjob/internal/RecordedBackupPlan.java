@@ -30,6 +30,7 @@ record RecordedBackupPlan(
     @Override
     public PlanSheet sheet(Messages messages) {
         var sheet = backup.sheet(messages);
+        long thinned = forecast.stream().filter(RetentionDecision::isThinned).count();
         var after =
                 retention.policy().keepsAll()
                         ? ""
@@ -41,7 +42,14 @@ record RecordedBackupPlan(
                                                         .filter(one -> !one.isKept())
                                                         .count()))
                                 + " "
-                                + messages.text(RetentionDecision.deleted(forecast));
+                                + messages.text(RetentionDecision.deleted(forecast))
+                                + (thinned == 0
+                                        ? ""
+                                        : "\n"
+                                                + messages.text(
+                                                        Phrase.of(
+                                                                "retention.afterwards.thin",
+                                                                thinned)));
         return new PlanSheet(
                 sheet.title(),
                 sheet.subtitle(),

@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
 final class BackupDeletion {
     private static final String SUFFIX = ".deleted";
     private static final Pattern RETIRED =
-            Pattern.compile("\\d{8}T\\d{6}Z(-incomplete)?\\.deleted");
+            Pattern.compile("\\d{8}T\\d{6}Z(-incomplete|-thinned(-\\d+)?)?\\.deleted");
 
     private BackupDeletion() {}
 
@@ -60,7 +60,7 @@ final class BackupDeletion {
                             .readValue(
                                     Files.readAllBytes(directory.resolve(BackupManifest.FILE)),
                                     BackupManifest.class);
-            return manifest != null && manifest.version() == BackupManifest.VERSION
+            return manifest != null && manifest.version() <= BackupManifest.VERSION
                     ? manifest.files()
                     : List.of();
         } catch (NoSuchFileException | JacksonException unknown) {

@@ -11,10 +11,11 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Deletes old backups, and never one that it has not shown as to be deleted.
+/// Deletes and thins old backups, and never removes an archive that it has shown as staying.
 public record PrunePlan(Retention retention, List<RetentionDecision> shown)
         implements PlannedChange {
     public PrunePlan {
@@ -33,7 +34,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                                         messages.moments().full(one.backup().startedAt()),
                                         messages.text(one.scope()),
                                         messages.text(one.why()),
-                                        one.isKept() ? Tone.OK : Tone.DANGER))
+                                        one.removes() ? Tone.DANGER : Tone.OK))
                         .toList();
         return new PlanSheet(
                 messages.text("retention.title"),
@@ -57,7 +58,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
 
     @Override
     public List<Remark> obstacles() {
-        return shown.stream().allMatch(RetentionDecision::isKept)
+        return shown.stream().noneMatch(RetentionDecision::removes)
                 ? List.of(
                         Remark.neutral(shown.isEmpty() ? "retention.noneOwn" : "retention.nothing"))
                 : List.of();
@@ -77,14 +78,21 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var agreed =
                 shown.stream()
-                        .filter(one -> !one.isKept())
-                        .map(RetentionDecision::name)
-                        .collect(Collectors.toSet());
+                        .filter(RetentionDecision::removes)
+                        .collect(
+                                Collectors.toMap(
+                                        one -> one.backup().directory(),
+                                        RetentionDecision::remainingFiles));
+        Predicate<RetentionDecision> isAgreed =
+                one ->
+                        Optional.ofNullable(agreed.get(one.backup().directory()))
+                                .filter(one.remainingFiles()::containsAll)
+                                .isPresent();
         try (var _ = retention.folder().lock()) {
             var remarks =
                     retention.delete(
                             retention.decide(Retention.Listener.of(progress)).stream()
-                                    .filter(one -> one.isKept() || agreed.contains(one.name()))
+                                    .filter(one -> !one.removes() || isAgreed.test(one))
                                     .toList());
             return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
         } catch (FailedException e) {

@@ -2,11 +2,11 @@ package dev.pileus.model.retention.internal;
 
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupItem;
-import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.DamageMark;
 import dev.pileus.model.backup.internal.ReaderLock;
 import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.backup.internal.ThinnedDraft;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
@@ -70,45 +70,8 @@ public record Retention(
                 });
     }
 
-    /// Reads the backups without the server's records, which fill most of a manifest.
     private List<StoredBackup> read() {
-        return folder.stream()
-                .map(one ->
-                        new StoredBackup(
-                                one.id(),
-                                one.directory(),
-                                one.state(),
-                                one.manifest().map(Retention::withoutRecords),
-                                one.problems()))
-                .toList();
-    }
-
-    private static BackupManifest withoutRecords(BackupManifest all) {
-        var items =
-                all.items().stream()
-                        .map(one ->
-                                new BackupItem(
-                                        one.kind(),
-                                        one.project(),
-                                        one.name(),
-                                        one.pool(),
-                                        one.member(),
-                                        one.identity().origin(),
-                                        one.file(),
-                                        one.bytes(),
-                                        one.sha256(),
-                                        one.running(),
-                                        null,
-                                        null))
-                        .toList();
-        return new BackupManifest(
-                all.version(),
-                all.startedAt(),
-                all.finishedAt(),
-                all.cluster(),
-                all.scope(),
-                items,
-                all.omissions());
+        return folder.stream().map(LastCopies::abridged).toList();
     }
 
     private List<RetentionDecision> decide(
@@ -145,16 +108,14 @@ public record Retention(
                                         .orElse(Phrase.verbatim(""))));
             }
         }
-        var doomed = decisions.stream().filter(one -> !one.isKept()).toList();
         try {
+            ThinnedDraft.discardAll(folder);
+            var doomed = decisions.stream().filter(one -> !one.isKept()).toList();
+            var drafts = drafts(decisions, remarks);
             boolean retired =
-                    doomed.isEmpty()
+                    (doomed.isEmpty() && drafts.isEmpty())
                             || ReaderLock.of(folder.path())
-                                    .withoutReaders(() -> {
-                                        for (var one : doomed) {
-                                            BackupDeletion.retire(one.backup());
-                                        }
-                                    });
+                                    .withoutReaders(() -> retire(drafts, doomed));
             remarks.add(
                     retired
                             ? new Remark(
@@ -165,6 +126,10 @@ public record Retention(
                                             decisions.size() - doomed.size()),
                                     RetentionDecision.deleted(decisions))
                             : Remark.caution("retention.inUse"));
+            if (retired && !drafts.isEmpty()) {
+                remarks.add(Remark.neutral("retention.thinned", drafts.size()));
+            }
+            ThinnedDraft.discardAll(folder);
             RetentionDecision.lastCopies(decisions).ifPresent(remarks::add);
             BackupDeletion.sweep(folder.path())
                     .forEach(left ->
@@ -177,5 +142,33 @@ public record Retention(
                             ArchiveTransfer.reason(e)));
         }
         return remarks;
+    }
+
+    /// Writes a draft of each backup that is to be thinned. One that fails stays whole, and does
+    /// not keep the others from freeing their space.
+    private static List<ThinnedDraft> drafts(
+            List<RetentionDecision> decisions, List<Remark> remarks) {
+        var drafts = new ArrayList<ThinnedDraft>();
+        for (var one : decisions.stream().filter(RetentionDecision::isThinned).toList()) {
+            try {
+                drafts.add(ThinnedDraft.write(one.backup(), one.remainingFiles()));
+            } catch (IOException e) {
+                remarks.add(
+                        Remark.danger(
+                                "retention.notThinned", one.name(), ArchiveTransfer.reason(e)));
+            }
+        }
+        return drafts;
+    }
+
+    private static void retire(List<ThinnedDraft> drafts, List<RetentionDecision> doomed)
+            throws IOException {
+        for (var draft : drafts) {
+            draft.publish();
+            BackupDeletion.retire(draft.original());
+        }
+        for (var one : doomed) {
+            BackupDeletion.retire(one.backup());
+        }
     }
 }

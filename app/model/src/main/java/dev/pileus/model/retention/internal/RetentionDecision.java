@@ -1,21 +1,26 @@
 package dev.pileus.model.retention.internal;
 
-import dev.pileus.model.backup.internal.BackupManifest;
+import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What retention does with one backup.
 ///
 /// @param reasons why it is kept; empty if it is deleted
+/// @param remaining the archives that stay
 /// @param damaged whether this decision has found one of its archives damaged
-public record RetentionDecision(StoredBackup backup, List<Phrase> reasons, boolean damaged) {
+public record RetentionDecision(
+        StoredBackup backup, List<Phrase> reasons, List<BackupItem> remaining, boolean damaged) {
     static final String LAST_COPY = "retention.lastCopy";
 
     public RetentionDecision {
         reasons = List.copyOf(reasons);
+        remaining = List.copyOf(remaining);
     }
 
     /// Lists the first few backups that are deleted.
@@ -34,8 +39,7 @@ public record RetentionDecision(StoredBackup backup, List<Phrase> reasons, boole
                                 one.isKept()
                                         && one.reasons.getFirst() instanceof Phrase.Keyed why
                                         && why.key().equals(LAST_COPY))
-                        .flatMap(one -> one.backup.manifest().stream())
-                        .mapToLong(BackupManifest::bytes)
+                        .mapToLong(one -> one.remaining.stream().mapToLong(BackupItem::bytes).sum())
                         .summaryStatistics();
         return sizes.getCount() == 0
                 ? Optional.empty()
@@ -54,7 +58,24 @@ public record RetentionDecision(StoredBackup backup, List<Phrase> reasons, boole
         return !reasons.isEmpty();
     }
 
+    /// Returns whether only some of the backup's archives stay.
+    public boolean isThinned() {
+        return isKept() && remaining.size() < backup.items().size();
+    }
+
+    /// Returns whether any archive is deleted.
+    public boolean removes() {
+        return !isKept() || isThinned();
+    }
+
+    Set<String> remainingFiles() {
+        return remaining.stream().map(BackupItem::file).collect(Collectors.toSet());
+    }
+
     public Phrase action() {
+        if (isThinned()) {
+            return Phrase.of("retention.thin");
+        }
         return Phrase.of(isKept() ? "retention.keep" : "retention.delete");
     }
 
@@ -62,8 +83,12 @@ public record RetentionDecision(StoredBackup backup, List<Phrase> reasons, boole
         return new Phrase.Joined(", ", reasons);
     }
 
-    /// Returns the backup's ID, with the suffix of an incomplete one.
+    /// Returns the backup's ID, with the suffix of an incomplete or thinned one.
     public String name() {
-        return backup.id() + (backup.state() == StoredBackup.State.INCOMPLETE ? "-incomplete" : "");
+        return switch (backup.state()) {
+            case INCOMPLETE -> backup.id() + "-incomplete";
+            case THINNED -> String.valueOf(backup.directory().getFileName());
+            default -> backup.id();
+        };
     }
 }

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -21,9 +23,9 @@ import java.util.stream.Stream;
 
 /// Decides which backups of one cluster are kept. Touches no file. Used once.
 ///
-/// Each scope is a series of its own. Then backups are added until everything in a deleted one has
-/// a good copy in a kept one. A damaged copy takes its backup out of the count, and the decision
-/// starts again.
+/// Each scope is a series of its own. A backup that the policy does not keep is thinned to its last
+/// copies: the archives of which no later backup that stays has a good copy. Without any, it is
+/// deleted. A damaged copy takes its backup out of the count, and the decision starts again.
 final class RetentionSelection {
     private final List<StoredBackup> backups;
     private final RetentionPolicy policy;
@@ -32,6 +34,7 @@ final class RetentionSelection {
     private final Map<Path, Boolean> checked = new HashMap<>();
     private final Set<Path> damaged = new HashSet<>();
     private final Map<Path, List<Phrase>> reasons = new HashMap<>();
+    private final Map<Path, List<BackupItem>> remaining = new HashMap<>();
 
     private record Copy(StoredBackup backup, BackupItem item) {}
 
@@ -57,10 +60,12 @@ final class RetentionSelection {
         List<StoredBackup> counted;
         do {
             reasons.clear();
+            remaining.clear();
             backups.forEach(one ->
                     exemption(one).ifPresent(why -> reasons.put(one.directory(), List.of(why))));
             counted = backups.stream().filter(one -> !isKept(one)).toList();
             counted.stream()
+                    .filter(one -> one.state() != StoredBackup.State.THINNED)
                     .collect(Collectors.groupingBy(one -> one.manifest().orElseThrow().scope()))
                     .values()
                     .forEach(this::applyPolicy);
@@ -70,6 +75,7 @@ final class RetentionSelection {
                         new RetentionDecision(
                                 one,
                                 reasons.getOrDefault(one.directory(), List.of()),
+                                remaining.getOrDefault(one.directory(), one.items()),
                                 damaged.contains(one.directory())))
                 .toList();
     }
@@ -78,7 +84,11 @@ final class RetentionSelection {
     private Optional<Phrase> exemption(StoredBackup backup) {
         var state =
                 damaged.contains(backup.directory()) ? StoredBackup.State.DAMAGED : backup.state();
-        if (state != StoredBackup.State.COMPLETE && state != StoredBackup.State.INCOMPLETE) {
+        if (!EnumSet.of(
+                        StoredBackup.State.COMPLETE,
+                        StoredBackup.State.INCOMPLETE,
+                        StoredBackup.State.THINNED)
+                .contains(state)) {
             return Optional.of(Phrase.of("retention.uncounted", state.words()));
         }
         if (backup.startedAt().isAfter(clock.instant())) {
@@ -108,25 +118,37 @@ final class RetentionSelection {
     /// Returns false if a copy that would remain is damaged.
     private boolean keepLastCopies(List<StoredBackup> counted) {
         var survivors = new HashMap<DataIdentity, Copy>();
-        // Prefers complete backups, so that a damaged one is found before it displaces a good one.
-        counted.stream()
-                .filter(this::isKept)
-                .sorted(Comparator.comparing(one -> !one.isComplete()))
-                .forEach(one -> addCopies(one, survivors));
-        for (var backup : counted.stream().filter(one -> !isKept(one)).toList()) {
-            var held = backup.items().stream().map(BackupItem::identity).toList();
-            var unique = held.stream().filter(data -> !survivors.containsKey(data)).toList();
-            if (!unique.isEmpty()) {
+        // A killed thinning leaves two backups of one time, of which the smaller comes first.
+        var order =
+                Comparator.comparing(StoredBackup::startedAt)
+                        .reversed()
+                        .thenComparing(one -> !isKept(one))
+                        .thenComparingInt(one -> one.items().size());
+        for (var backup : counted.stream().sorted(order).toList()) {
+            if (isKept(backup)) {
+                addCopies(backup, backup.items(), survivors);
+                continue;
+            }
+            var last = LastCopies.of(backup, survivors.keySet());
+            var staying = LastCopies.withVolumes(last, backup);
+            remaining.put(backup.directory(), staying);
+            if (!last.isEmpty()) {
+                var names = DataIdentity.names(last.stream().map(BackupItem::identity).toList());
                 reasons.put(
-                        backup.directory(),
-                        List.of(
-                                Phrase.of(
-                                        RetentionDecision.LAST_COPY, DataIdentity.names(unique))));
-                addCopies(backup, survivors);
-            } else if (!Stream.concat(successor(backup, counted), held.stream().map(survivors::get))
-                    .allMatch(this::verify)) {
+                        backup.directory(), List.of(Phrase.of(RetentionDecision.LAST_COPY, names)));
+            }
+            var reliedOn =
+                    Stream.of(
+                            successor(backup, counted),
+                            backup.items().stream()
+                                    .map(item -> survivors.get(item.identity()))
+                                    .filter(Objects::nonNull),
+                            staying.stream().map(item -> new Copy(backup, item)));
+            boolean removes = last.isEmpty() || staying.size() < backup.items().size();
+            if (removes && !reliedOn.flatMap(copies -> copies).allMatch(this::verify)) {
                 return false;
             }
+            addCopies(backup, last, survivors);
         }
         return true;
     }
@@ -142,10 +164,19 @@ final class RetentionSelection {
                 .flatMap(one -> one.items().stream().map(item -> new Copy(one, item)));
     }
 
-    private static void addCopies(StoredBackup backup, Map<DataIdentity, Copy> survivors) {
-        backup.items().stream()
+    /// Prefers complete backups, so that a damaged one is found before it displaces a good one.
+    private static void addCopies(
+            StoredBackup backup, List<BackupItem> items, Map<DataIdentity, Copy> survivors) {
+        items.stream()
                 .filter(item -> !backup.manifest().orElseThrow().mayLackFiles(item))
-                .forEach(item -> survivors.putIfAbsent(item.identity(), new Copy(backup, item)));
+                .forEach(item ->
+                        survivors.merge(
+                                item.identity(),
+                                new Copy(backup, item),
+                                (later, earlier) ->
+                                        later.backup().isComplete() || !backup.isComplete()
+                                                ? later
+                                                : earlier));
     }
 
     private boolean verify(Copy copy) {

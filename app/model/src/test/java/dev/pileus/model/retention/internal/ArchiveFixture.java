@@ -2,6 +2,8 @@ package dev.pileus.model.retention.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.backup.internal.BackupDefinitions;
 import dev.pileus.model.backup.internal.BackupFolder;
@@ -21,9 +23,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/// Backups of instances that are given as `NAME` or `NAME:GENERATION`.
+/// Backups of instances that are given as `NAME` or `NAME:GENERATION`. A name that begins with
+/// `vol` is a volume, one with `tmp` an ephemeral instance, and `app` attaches the volume `vol`.
 public final class ArchiveFixture {
     public static final Instant NOW = Instant.parse("2027-01-05T12:00:00Z");
     public static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
@@ -34,8 +38,22 @@ public final class ArchiveFixture {
 
     public static BackupItem item(String instance) {
         var name = instance.replaceFirst(":.*", "");
+        boolean isVolume = name.startsWith("vol");
+        var disk = Map.of("type", "disk", "pool", "local", "source", "vol/sub");
+        var record =
+                Map.of(
+                        "project",
+                        "default",
+                        "name",
+                        name,
+                        "ephemeral",
+                        name.startsWith("tmp"),
+                        "config",
+                        Map.of("volatile.uuid", instance),
+                        "expanded_devices",
+                        name.equals("app") ? Map.of("data", disk) : Map.of());
         return new BackupItem(
-                BackupItem.Kind.INSTANCE,
+                isVolume ? BackupItem.Kind.VOLUME : BackupItem.Kind.INSTANCE,
                 "default",
                 name,
                 "local",
@@ -45,7 +63,7 @@ public final class ArchiveFixture {
                 CONTENT.length(),
                 Sha256.hex(CONTENT.getBytes(UTF_8)),
                 false,
-                null,
+                isVolume ? null : Json.mapper().convertValue(record, Instance.class),
                 null);
     }
 

@@ -5,14 +5,19 @@ import static dev.pileus.model.retention.internal.ArchiveFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.internal.DataIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,8 +28,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/// Random histories with gaps, future dates, narrowed and incomplete backups, re-created instances
-/// and rotten archives.
+/// Random histories with gaps, future dates, narrowed and incomplete backups, re-created and
+/// ephemeral instances, attached volumes and rotten archives.
 class RetentionPropertiesTest {
     private static final String SEED = "51";
     private static final int TRIES = 200;
@@ -33,7 +38,7 @@ class RetentionPropertiesTest {
     record Sample(StoredBackup backup, String rotten) {
         Stream<DataIdentity> goodCopies() {
             return backup.items().stream()
-                    .filter(item -> !item.name().equals(rotten))
+                    .filter(item -> !item.name().equals(rotten) && !item.name().equals("tmp"))
                     .map(BackupItem::identity);
         }
 
@@ -48,10 +53,10 @@ class RetentionPropertiesTest {
     Arbitrary<List<Sample>> histories() {
         var narrow = new BackupScope(List.of("default"), List.of());
         var instances =
-                Arbitraries.of("a:1", "a:2", "b", "c", "d", "e")
+                Arbitraries.of("a:1", "a:2", "b", "c", "app", "vol", "tmp")
                         .list()
-                        .uniqueElements(one -> one.charAt(0))
-                        .ofMaxSize(3);
+                        .uniqueElements(one -> one.replaceFirst(":.*", ""))
+                        .ofMaxSize(5);
         return Combinators.combine(
                         Arbitraries.integers().between(-50, 3000),
                         Arbitraries.integers().between(0, 5),
@@ -97,6 +102,7 @@ class RetentionPropertiesTest {
                         .toList();
 
         assertThat(kept(all, policy))
+                .filteredOn(Sample::isRegular)
                 .map(one -> one.backup().startedAt())
                 .containsAll(policy.select(regular, ZoneOffset.UTC).keySet());
     }
@@ -127,22 +133,94 @@ class RetentionPropertiesTest {
                 .isEqualTo(kept(kept, policy));
     }
 
+    @Property(seed = SEED, tries = TRIES)
+    void theNewestGoodCopyOfEverythingStays(
+            @ForAll("histories") List<Sample> all, @ForAll("policies") RetentionPolicy policy) {
+        assertThat(newest(kept(all, policy))).isEqualTo(newest(all));
+    }
+
+    @Property(seed = SEED, tries = TRIES)
+    void aThinnedBackupHoldsOnlyLastCopiesAndTheirVolumesAndASecondRunLeavesIt(
+            @ForAll("histories") List<Sample> rotting, @ForAll("policies") RetentionPolicy policy) {
+        var all = rotting.stream().map(one -> new Sample(one.backup(), "")).toList();
+        var newest = newest(all);
+
+        for (var one : decide(all, policy).stream().filter(RetentionDecision::isThinned).toList()) {
+            var last =
+                    one.backup().items().stream()
+                            .filter(item ->
+                                    one.backup().startedAt().equals(newest.get(item.identity())))
+                            .map(BackupItem::name)
+                            .toList();
+            assertThat(one.remaining())
+                    .containsExactlyInAnyOrderElementsOf(
+                            one.backup().items().stream()
+                                    .filter(item ->
+                                            last.contains(item.name())
+                                                    || (item.name().equals("vol")
+                                                            && last.contains("app")))
+                                    .toList());
+        }
+        assertThat(decide(kept(all, policy), policy))
+                .noneMatch(
+                        one -> one.backup().state() == StoredBackup.State.THINNED && one.removes());
+    }
+
+    private static Map<DataIdentity, Instant> newest(List<Sample> samples) {
+        var newest = new HashMap<DataIdentity, Instant>();
+        samples.stream()
+                .filter(one -> !one.backup().startedAt().isAfter(NOW))
+                .sorted(Comparator.comparing(one -> one.backup().startedAt()))
+                .forEach(one ->
+                        one.goodCopies()
+                                .forEach(data -> newest.put(data, one.backup().startedAt())));
+        return newest;
+    }
+
     private static Set<DataIdentity> goodCopies(List<Sample> samples) {
         return samples.stream().flatMap(Sample::goodCopies).collect(Collectors.toSet());
     }
 
-    private static List<Sample> kept(List<Sample> all, RetentionPolicy policy) {
+    private static List<RetentionDecision> decide(List<Sample> all, RetentionPolicy policy) {
         return new RetentionSelection(
                         all.stream().map(Sample::backup).toList(),
                         policy,
                         CLOCK,
                         (backup, item) -> !all.contains(new Sample(backup, item.name())))
-                .decide().stream()
-                        .filter(RetentionDecision::isKept)
-                        .flatMap(kept ->
-                                all.stream()
-                                        .filter(one ->
-                                                one.backup().id().equals(kept.backup().id())))
-                        .toList();
+                .decide();
+    }
+
+    /// Returns the backups as they are after retention.
+    private static List<Sample> kept(List<Sample> all, RetentionPolicy policy) {
+        return decide(all, policy).stream()
+                .filter(RetentionDecision::isKept)
+                .flatMap(kept ->
+                        all.stream()
+                                .filter(one -> one.backup().equals(kept.backup()))
+                                .map(one ->
+                                        kept.isThinned()
+                                                ? new Sample(thinned(kept), one.rotten())
+                                                : one))
+                .toList();
+    }
+
+    private static StoredBackup thinned(RetentionDecision decision) {
+        var whole = decision.backup();
+        var old = whole.manifest().orElseThrow();
+        var manifest =
+                new BackupManifest(
+                        1,
+                        old.startedAt(),
+                        old.finishedAt(),
+                        old.cluster(),
+                        old.scope(),
+                        decision.remaining(),
+                        List.of());
+        return new StoredBackup(
+                whole.id(),
+                whole.directory(),
+                StoredBackup.State.THINNED,
+                Optional.of(manifest),
+                List.of());
     }
 }
