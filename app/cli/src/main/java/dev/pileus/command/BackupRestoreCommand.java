@@ -10,6 +10,7 @@ import dev.pileus.model.restore.internal.RestoreMapping;
 import dev.pileus.model.restore.internal.RestorePlanner;
 import dev.pileus.model.restore.internal.RestoreRequest;
 import dev.pileus.model.restore.internal.RestoreSelection;
+import dev.pileus.model.restore.internal.SettingsRestore;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -95,6 +96,11 @@ final class BackupRestoreCommand extends ConsoleCommand {
             description = "start the instance, or of several those that were running")
     boolean start;
 
+    @Option(
+            names = "--settings",
+            description = "also restore server and member settings, trusted clients and images")
+    boolean settings;
+
     @Mixin private final ConsentOptions options = new ConsentOptions();
 
     @Option(names = "--dry-run", description = "only print the plan")
@@ -137,20 +143,20 @@ final class BackupRestoreCommand extends ConsoleCommand {
         }
     }
 
-    private static PlannedChange plan(
+    private PlannedChange plan(
             StoredBackup backup,
             RestoreRequest request,
             ConnectedCluster cluster,
             Invocation invocation)
             throws InterruptedException {
         var image = ClusterReading.fresh(cluster, invocation);
-        return RestorePlanner.read(
-                        backup,
-                        cluster.connection().api(),
-                        image,
-                        invocation.directory(),
-                        cluster.remote())
-                .request(request)
+        var server = cluster.connection().api();
+        var now = invocation.clock().instant();
+        return RestorePlanner.read(backup, server, image, invocation.directory(), cluster.remote())
+                .request(
+                        settings
+                                ? request.with(SettingsRestore.read(backup, server, image, now))
+                                : request)
                 .plan(image, PlanningContext.of(cluster.remote()));
     }
 
@@ -163,6 +169,9 @@ final class BackupRestoreCommand extends ConsoleCommand {
                 "restore.usage.empty");
         require(instance.isEmpty() || volume.isEmpty(), "restore.usage.both");
         require(name.isEmpty() || instance.isPresent() || volume.isPresent(), "restore.usage.name");
+        require(
+                !settings || Stream.of(project, instance, volume).allMatch(Optional::isEmpty),
+                "backupsettings.usage");
         var within = project.orElse("");
         var parts = VOLUME.matcher(volume.orElse(""));
         if (parts.matches()) {

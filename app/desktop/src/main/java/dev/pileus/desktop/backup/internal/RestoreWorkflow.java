@@ -5,12 +5,15 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.SavedSettings;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.restore.internal.MappingChoice;
 import dev.pileus.model.restore.internal.RestorePlanner;
 import dev.pileus.model.restore.internal.RestoreRequest;
 import dev.pileus.model.restore.internal.RestoreSelection;
+import dev.pileus.model.restore.internal.SettingsRestore;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
@@ -42,6 +45,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     private final StringProperty project = new SimpleStringProperty();
     private final StringProperty name = new SimpleStringProperty("");
     private final BooleanProperty starts = new SimpleBooleanProperty();
+    private final BooleanProperty settings = new SimpleBooleanProperty();
     private final MappingInputs mapping = new MappingInputs();
 
     private enum Extent {
@@ -77,7 +81,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                 item.map(BackupItem::project).or(() -> projects.stream().findFirst()).orElse(""));
         item.map(BackupItem::name).ifPresent(name::set);
         extent.set(item.isPresent() ? Extent.ITEM : Extent.EVERYTHING);
-        watch(List.of(extent, project, name, starts));
+        watch(List.of(extent, project, name, starts, settings));
     }
 
     @Override
@@ -142,6 +146,11 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                                 new Phrase.FullMoment(backup.startedAt())))
                 .choice(extent, choices);
         all.tick("restore-start", Phrase.of("backups.restore.start"), starts);
+        if (SavedSettings.isIn(backup)) {
+            all.tick("restore-settings", Phrase.of("backupsettings.option"), settings);
+        } else {
+            all.note(Phrase.of("backupsettings.option.absent"));
+        }
         some.tick("restore-start", Phrase.of("backups.restore.start"), starts);
     }
 
@@ -187,9 +196,17 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                 var request =
                         new RestoreRequest(
                                 selection, mapping.changes(choices), newName(), starts.get());
-                plan(planner -> planner.request(request), finished);
+                boolean whole = settings.get() && extent.get() == Extent.EVERYTHING;
+                var image = context.image();
+                plan(
+                        planner -> planner.request(whole ? withSettings(request, image) : request),
+                        finished);
             }
         }
+    }
+
+    private RestoreRequest withSettings(RestoreRequest request, ClusterImage image) {
+        return request.with(SettingsRestore.read(backup, context.server(), image, image.takenAt()));
     }
 
     /// Returns the name of a single item; empty if it keeps its own.

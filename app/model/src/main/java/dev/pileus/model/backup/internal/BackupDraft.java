@@ -115,6 +115,11 @@ final class BackupDraft implements AutoCloseable {
         return stored;
     }
 
+    void detach(BackupAttachment stored) throws IOException {
+        attachments.remove(stored);
+        Files.delete(directory.resolve(stored.file()));
+    }
+
     List<BackupAttachment> attachments() {
         return List.copyOf(attachments);
     }

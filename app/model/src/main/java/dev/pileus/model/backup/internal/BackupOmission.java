@@ -31,7 +31,6 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         CANCELLED(true),
         UNMATCHED(true),
         MOVED(true),
-        SETTINGS_UNREAD(true),
         SETTINGS_HIDDEN(false),
         THINNED(true),
         APPEARED(false),
@@ -55,7 +54,7 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         }
 
         private String key() {
-            return (name().startsWith("SETTINGS") ? "backupsettings." : "backup.omission.") + id();
+            return (this == SETTINGS_HIDDEN ? "backupsettings." : "backup.omission.") + id();
         }
 
         @JsonValue

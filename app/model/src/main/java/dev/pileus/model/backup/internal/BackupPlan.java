@@ -212,6 +212,7 @@ public final class BackupPlan implements PlannedChange {
                             progress,
                             reads);
             var items = queue.run();
+            new ClusterExport(api, survey, draft, reads, progress).run();
             var omissions = ConcurrentChanges.review(api, survey, reads);
             int leftovers = staged.clearAll();
             var manifest =

@@ -34,6 +34,7 @@ record BackupPreview(
 
     List<Remark> cautions() {
         var cautions = new ArrayList<>(BackupOmission.remarks(survey.omissions()));
+        cautions.addAll(survey.settingsNotes());
         survey.blockingProjects()
                 .forEach(project -> cautions.add(Remark.danger("backup.plan.blocked", project)));
         if (survey.candidates().stream().anyMatch(BackupCandidate::running)) {

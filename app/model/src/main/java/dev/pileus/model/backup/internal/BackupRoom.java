@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 /// The expected sizes of a backup's archives, and the free space for them in the folder and on the
 /// members. What cannot be found out is absent, and is reported as unknown.
 ///
-/// @param sizes in bytes, by label
+/// @param sizes in bytes, by label; all images count as one
 /// @param required the bytes without which the folder is refused
 /// @param staged by member, the labels of the archives that it stores before their download
 /// @param memberFree by member, the space where it stores them
@@ -41,7 +41,8 @@ record BackupRoom(
         long required =
                 sizes.isEmpty() || !new BackupFolder(settings.folder()).partial().isEmpty()
                         ? 0
-                        : sizes.values().stream().mapToLong(Long::longValue).sum();
+                        : sizes.values().stream().mapToLong(Long::longValue).sum()
+                                + survey.imageBytes();
         var others =
                 survey.candidates().stream()
                         .filter(one -> !sizes.containsKey(one.label()))
@@ -63,13 +64,10 @@ record BackupRoom(
                         member ->
                                 StagingSpace.read(
                                         api, survey, survey.members().isEmpty() ? "" : member));
+        int unsized = survey.candidates().size() - sizes.size();
+        sizes.put("/1.0/images", survey.imageBytes());
         return new BackupRoom(
-                sizes,
-                survey.candidates().size() - sizes.size(),
-                required,
-                free(settings.folder()),
-                staged,
-                memberFree);
+                sizes, unsized, required, free(settings.folder()), staged, memberFree);
     }
 
     /// Returns the free bytes of a folder, or else of its parent. Some shares report no capacity.

@@ -11,70 +11,68 @@ import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 
-/// Writes the settings and images of a whole cluster into a draft. Each image ends as files or as
+/// Attaches the settings and images of a whole cluster to a draft. Each image ends as files or as
 /// an omission.
 ///
 /// @param reads receives the omissions
 record ClusterExport(
-        ServerApi api, BackupSurvey survey, Path directory, SurveyReads reads, Progress progress) {
+        ServerApi api,
+        BackupSurvey survey,
+        BackupDraft draft,
+        SurveyReads reads,
+        Progress progress) {
     private static final int BUFFER = 1 << 16;
 
-    /// Blocks until the files are on the disk, and returns them; none for a part of a cluster.
-    List<BackupFile> run() throws IOException {
+    /// Blocks until the files are on the disk. Writes none for a part of a cluster.
+    void run() throws IOException {
         if (!survey.inventory().scope().isEverything()) {
-            return List.of();
+            return;
         }
-        var byImage = new LinkedHashMap<String, List<BackupFile>>();
+        var exported = new HashMap<String, Boolean>();
         var stored = new ArrayList<Image>();
         for (var image : survey.settings().images()) {
-            if (!byImage.containsKey(image.fingerprint())) {
-                byImage.put(image.fingerprint(), export(image));
+            if (!exported.containsKey(image.fingerprint())) {
+                exported.put(image.fingerprint(), export(image));
             }
-            if (!byImage.getOrDefault(image.fingerprint(), List.of()).isEmpty()) {
+            if (exported.getOrDefault(image.fingerprint(), false)) {
                 stored.add(image);
             }
         }
-        var json = Json.mapper().writerWithDefaultPrettyPrinter();
-        var text = json.writeValueAsString(survey.settings().withImages(stored)) + "\n";
-        OwnerFiles.write(directory.resolve(SavedSettings.FILE), text);
-        var bytes = text.getBytes(StandardCharsets.UTF_8);
-        var files = new ArrayList<BackupFile>();
-        files.add(new BackupFile(SavedSettings.FILE, bytes.length, Sha256.hex(bytes)));
-        byImage.values().forEach(files::addAll);
-        return files;
+        var json =
+                Json.mapper()
+                        .writerWithDefaultPrettyPrinter()
+                        .writeValueAsBytes(survey.settings().withImages(stored));
+        draft.attach(SavedSettings.FILE, output -> output.write(json));
     }
 
-    /// Returns the files of an image; none, and leaves none, if that fails.
-    private List<BackupFile> export(Image image) throws IOException {
+    /// Returns whether an image was stored; leaves no file if not.
+    private boolean export(Image image) throws IOException {
         var subject = "/1.0/images/" + image.fingerprint();
-        var files = new ArrayList<BackupFile>();
+        var files = new ArrayList<BackupAttachment>();
         try {
             download(image, files);
-            return files;
+            return true;
         } catch (CancellationException cancelled) {
             reads.omit(Reason.CANCELLED, subject, "");
         } catch (ClientException failed) {
             boolean deleted = failed.isNotFound() && isDeleted(image);
-            reads.omit(deleted ? Reason.DELETED : Reason.SETTINGS_UNREAD, subject, failed.reason());
+            reads.omit(deleted ? Reason.DELETED : Reason.FAILED, subject, failed.reason());
         } catch (UncheckedIOException failed) {
             var cause = Objects.requireNonNull(failed.getCause());
-            reads.omit(Reason.SETTINGS_UNREAD, subject, String.valueOf(cause.getMessage()));
+            reads.omit(Reason.FAILED, subject, String.valueOf(cause.getMessage()));
         }
-        for (var part : List.of("metadata", "rootfs", "rootfs.img")) {
-            Files.deleteIfExists(directory.resolve(fileFor(image, part)));
+        for (var file : files) {
+            draft.detach(file);
         }
-        return List.of();
+        return false;
     }
 
     /// Asks again, since servers also answer 404 for an image whose file they have lost.
@@ -86,7 +84,7 @@ record ClusterExport(
                 .isPresent();
     }
 
-    private void download(Image image, List<BackupFile> files) {
+    private void download(Image image, List<BackupAttachment> files) {
         requireRunning();
         progress.tell(Phrase.of("backupsettings.progress", SavedSettings.title(image)), -1);
         var whole = Sha256.newDigest();
@@ -97,9 +95,9 @@ record ClusterExport(
                         (part, content) -> files.add(save(fileFor(image, part), content, whole)));
         // An OCI image has the fingerprint that its registry gave it.
         boolean intact =
-                hex(whole).equals(image.fingerprint())
+                HexFormat.of().formatHex(whole.digest()).equals(image.fingerprint())
                         || ("oci".equals(image.properties().get("type"))
-                                && files.stream().mapToLong(BackupFile::bytes).sum()
+                                && files.stream().mapToLong(BackupAttachment::bytes).sum()
                                         == image.size());
         if (!intact) {
             throw new UncheckedIOException(
@@ -108,9 +106,6 @@ record ClusterExport(
     }
 
     private static String fileFor(Image image, String part) {
-        if (!image.fingerprint().matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException("Not a fingerprint: " + image.fingerprint());
-        }
         return SavedSettings.filePrefix(image)
                 + switch (part) {
                     case "rootfs" -> "rootfs";
@@ -119,19 +114,20 @@ record ClusterExport(
                 };
     }
 
-    private BackupFile save(String name, InputStream content, MessageDigest whole) {
-        var file = directory.resolve(name);
-        var digest = Sha256.newDigest();
-        try (var output = OwnerFiles.open(file)) {
-            var buffer = new byte[BUFFER];
-            for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
-                requireRunning();
-                output.write(buffer, 0, count);
-                digest.update(buffer, 0, count);
-                whole.update(buffer, 0, count);
-            }
-            OwnerFiles.sync(file);
-            return new BackupFile(name, Files.size(file), hex(digest));
+    private BackupAttachment save(String name, InputStream content, MessageDigest whole) {
+        try {
+            return draft.attach(
+                    name,
+                    output -> {
+                        var buffer = new byte[BUFFER];
+                        for (int count = content.read(buffer);
+                                count >= 0;
+                                count = content.read(buffer)) {
+                            requireRunning();
+                            output.write(buffer, 0, count);
+                            whole.update(buffer, 0, count);
+                        }
+                    });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -141,9 +137,5 @@ record ClusterExport(
         if (progress.isStopped() || Thread.currentThread().isInterrupted()) {
             throw new CancellationException();
         }
-    }
-
-    private static String hex(MessageDigest digest) {
-        return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -3,11 +3,22 @@ package dev.pileus.model.backup.internal;
 import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Image;
+import dev.pileus.api.Json;
+import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
 
 /// The content of `settings.json`: what a cluster has beside its instances, volumes and their
 /// definitions. It can hold secrets, and never prints them.
@@ -27,7 +38,7 @@ public record SavedSettings(
         List<Image> images) {
     public static final int VERSION = 1;
     public static final String FILE = "settings.json";
-    static final SavedSettings NONE =
+    public static final SavedSettings NONE =
             new SavedSettings(VERSION, Map.of(), Map.of(), List.of(), List.of(), List.of());
 
     public SavedSettings {
@@ -36,6 +47,53 @@ public record SavedSettings(
         members = List.copyOf(members);
         clients = List.copyOf(clients);
         images = List.copyOf(images);
+    }
+
+    /// Returns whether a backup holds settings: it is of a whole cluster, and not of 92f43582.
+    public static boolean isIn(StoredBackup backup) {
+        return !files(backup, FILE).isEmpty();
+    }
+
+    /// Reads the settings of a backup that has them.
+    ///
+    /// @throws FailedException if they are damaged, or of a later format
+    public static SavedSettings read(StoredBackup backup) {
+        var file = verified(backup, files(backup, FILE).getFirst());
+        try {
+            var tree = Json.mapper().readTree(file);
+            int version = tree.path("version").asInt(0);
+            if (version > VERSION) {
+                throw new FailedException(Phrase.of("backupsettings.newer", version));
+            }
+            return Json.mapper().treeToValue(tree, SavedSettings.class);
+        } catch (JacksonException e) {
+            throw new FailedException(Phrase.of("backup.file.malformed", FILE));
+        }
+    }
+
+    /// Returns the attachments whose path begins with a prefix, in the order of their download.
+    public static List<BackupAttachment> files(StoredBackup backup, String prefix) {
+        return backup.manifest().stream()
+                .flatMap(one -> one.attachments().stream())
+                .filter(one -> one.file().startsWith(prefix))
+                .toList();
+    }
+
+    /// Reads an attachment, and returns its path.
+    ///
+    /// @throws FailedException if it does not match its checksum
+    public static Path verified(StoredBackup backup, BackupAttachment attachment) {
+        var file = backup.directory().resolve(attachment.file());
+        var digest = Sha256.newDigest();
+        try (var input = new DigestInputStream(Files.newInputStream(file), digest)) {
+            input.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw new FailedException(BackupVerifier.unreadable(file, e));
+        }
+        if (!HexFormat.of().formatHex(digest.digest()).equals(attachment.sha256())) {
+            throw new FailedException(Phrase.of("backup.file.changed", attachment.file()));
+        }
+        return file;
     }
 
     /// Returns whether a server key names the volume in which a member keeps images, exports or

@@ -25,11 +25,20 @@ record ScopeContents(
         List<BackupCandidate> volumes) {
     private static final String OWN_VOLUMES = "features.storage.volumes";
 
+    /// Marks the short-lived project of a backup's test, which no backup holds.
+    private static final String SCRATCH_MARK = "user.pileus.backup.scratch";
+
     /// Lists the cluster's contents.
     ///
     /// @throws ClientException if not even the projects can be listed
     static ScopeContents read(ServerApi api, BackupScope scope, SurveyReads reads) {
-        var projects = api.projects().list();
+        var listed = api.projects().list();
+        var scratch =
+                listed.stream()
+                        .filter(one -> one.config().containsKey(SCRATCH_MARK))
+                        .map(Project::name)
+                        .toList();
+        var projects = listed.stream().filter(one -> !scratch.contains(one.name())).toList();
         var pools =
                 reads.list("storage-pools", api.storagePools()::list).stream()
                         .filter(pool -> !pool.status().equals("Pending"))
@@ -40,8 +49,11 @@ record ScopeContents(
                         owner ->
                                 pools.stream()
                                         .flatMap(pool -> volumes(api, owner, pool.name(), reads)));
-        return new ScopeContents(
-                scope, projects, pools, reads.list("instances", api.instances()::list), volumes);
+        var instances =
+                reads.list("instances", api.instances()::list).stream()
+                        .filter(one -> !scratch.contains(one.project()))
+                        .toList();
+        return new ScopeContents(scope, projects, pools, instances, volumes);
     }
 
     private static Stream<BackupCandidate> volumes(

@@ -68,7 +68,7 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
             reads.omit(
                     failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN)
                             ? Reason.SETTINGS_HIDDEN
-                            : Reason.SETTINGS_UNREAD,
+                            : Reason.FAILED,
                     "/1.0/" + path,
                     failed.reason());
             return Stream.empty();

@@ -69,7 +69,8 @@ record InfrastructureSteps(
                                 name,
                                 pool.driver(),
                                 pool.writable(),
-                                saved.memberConfig()),
+                                saved.memberConfig(),
+                                Map.of()),
                         Phase.POOLS,
                         ApiObject.of("storage-pools", "", name));
                 long bytes =
@@ -105,6 +106,8 @@ record InfrastructureSteps(
     /// @param planned has the projects that it will have
     List<Network> networks(RestoreScope scope, ClusterDefinitions planned) {
         var all = new ArrayList<>(planned.networks());
+        // Creates those last for which the server picks an address, lest it pick one that is kept.
+        var creations = new TreeMap<Integer, List<Runnable>>();
         for (var saved : scope.networks()) {
             var network =
                     saved.definition()
@@ -130,16 +133,25 @@ record InfrastructureSteps(
                                 : List.of("type"));
                 continue;
             }
-            create(
+            var uplink = rewrite.network(network.config().getOrDefault("network", ""));
+            var addresses = UplinkAddresses.of(network, uplink, all);
+            addresses
+                    .lost()
+                    .forEach(old ->
+                            draft.add(
+                                    Remark.caution("backupsettings.uplink", object.title(), old)));
+            var wanted =
                     request(
                             DefinitionRequest.Kind.NETWORK,
                             network.project(),
                             name,
                             network.type(),
                             network.writable(),
-                            saved.memberConfig()),
-                    Phase.NETWORKS,
-                    object);
+                            saved.memberConfig(),
+                            addresses.kept());
+            creations
+                    .computeIfAbsent(addresses.lost().size(), _ -> new ArrayList<>())
+                    .add(() -> create(wanted, Phase.NETWORKS, object));
             if (Stream.concat(Stream.of(network.config()), saved.memberConfig().values().stream())
                     .anyMatch(keys -> keys.containsKey("bridge.external_interfaces"))) {
                 draft.add(Remark.caution("restore.network.interfaces", name));
@@ -157,8 +169,19 @@ record InfrastructureSteps(
                                                 own.toString(),
                                                 other.name())));
             }
-            all.add(network);
+            all.add(
+                    new Network(
+                            wanted.config(),
+                            network.description(),
+                            name,
+                            network.type(),
+                            network.usedBy(),
+                            network.managed(),
+                            network.status(),
+                            network.locations(),
+                            network.project()));
         }
+        creations.values().forEach(some -> some.forEach(Runnable::run));
         return all;
     }
 
@@ -200,7 +223,8 @@ record InfrastructureSteps(
             String name,
             String type,
             ConfigUpdate saved,
-            Map<String, Map<String, String>> memberConfig) {
+            Map<String, Map<String, String>> memberConfig,
+            Map<String, String> added) {
         var entity = kind.command + "_" + type;
         rewrite.keys().losses(name, entity, common(saved.config())).ifPresent(draft::add);
         var predecessors = new HashMap<>(memberConfig);
@@ -216,13 +240,15 @@ record InfrastructureSteps(
             }
             perMember.put(member, own);
         }
+        var config = rewrite.keys().apply(entity, common(saved.config()));
+        config.putAll(added);
         return new DefinitionRequest(
                 kind,
                 project,
                 name,
                 type,
                 saved.description(),
-                rewrite.keys().apply(entity, common(saved.config())),
+                config,
                 perMember,
                 false,
                 List.of());

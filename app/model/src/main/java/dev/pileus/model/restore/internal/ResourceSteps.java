@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 record ResourceSteps(TargetSurvey target, RestoreMapping mapping, RestoreDraft draft) {
     private static final List<String> READ_ONLY =
             List.of("used_by", "project", "location", "status");
+    private static final String POOLS = "load-balancer-pools";
     private static final List<String> RULES = List.of("ingress", "egress");
 
     void add(List<Resource> saved) {
@@ -29,9 +31,11 @@ record ResourceSteps(TargetSurvey target, RestoreMapping mapping, RestoreDraft d
             var object = address(resource, mapping.members());
             var body = writable(resource);
             var existing = present.get(object);
-            if (target.unsupported().contains(path.getFirst())) {
+            var unsupported = unsupported(resource);
+            if (unsupported.isPresent()) {
                 draft.omit(
-                        object.title(), Phrase.of("restore.resource.unsupported", path.getFirst()));
+                        object.title(),
+                        Phrase.of("restore.resource.unsupported", unsupported.get()));
             } else if (path.size() > 1
                     && path.getFirst().equals("networks")
                     && !mapping.networks()
@@ -48,19 +52,46 @@ record ResourceSteps(TargetSurvey target, RestoreMapping mapping, RestoreDraft d
                                 .filter(key -> !body.path(key).equals(existing.path(key)))
                                 .toList());
             } else {
-                create(object, body, existing != null);
+                create(object, body, existing != null, phase(resource));
                 warnOfListenAddress(resource);
             }
         }
     }
 
+    /// Returns the collection that an entry is in or refers to, if the target lacks it.
+    private Optional<String> unsupported(Resource resource) {
+        if (needsPools(resource)
+                && !target.image().capabilities().hasCollection("network_load_balancer_pool")) {
+            return Optional.of(POOLS);
+        }
+        return Optional.of(
+                        resource.entry().path("target_integration").asString("").isEmpty()
+                                ? resource.collection().getFirst()
+                                : "network-integrations")
+                .filter(target.unsupported()::contains);
+    }
+
+    /// A pool names instances, and a backup lists it before the load balancers that name it.
+    private static Phase phase(Resource resource) {
+        if (needsPools(resource)) {
+            return Phase.BALANCERS;
+        }
+        return resource.collection().size() == 1 ? Phase.RESOURCES : Phase.NETWORK_ITEMS;
+    }
+
+    private static boolean needsPools(Resource resource) {
+        return resource.collection().getLast().equals(POOLS)
+                || resource.entry().findValuesAsString("target_pool").stream()
+                        .anyMatch(name -> !name.isEmpty());
+    }
+
     /// Adds the rules of an ACL in a later step, since they may name other ACLs and peers.
-    private void create(ApiObject object, ObjectNode body, boolean begun) {
+    private void create(ApiObject object, ObjectNode body, boolean begun, Phase phase) {
         var collection = object.path().subList(0, object.path().size() - 1);
         var rules = body.deepCopy().retain(RULES);
         if (!begun) {
             draft.add(
-                    collection.size() == 1 ? Phase.RESOURCES : Phase.NETWORK_ITEMS,
+                    phase,
                     new Step(
                             object.title(),
                             Phrase.of("restore.step.resource"),

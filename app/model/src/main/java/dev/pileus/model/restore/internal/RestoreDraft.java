@@ -30,13 +30,16 @@ final class RestoreDraft {
         VOLUMES,
         PROFILES,
         INSTANCES,
+        BALANCERS,
+        IMAGES,
         CONSTRAINTS,
+        SETTINGS,
         STARTS;
 
         /// Returns whether a failure ends the restore, since instances would come back with wrong
         /// settings.
         boolean isEssential() {
-            return !Set.of(NETWORK_ITEMS, VOLUMES, INSTANCES, CONSTRAINTS, STARTS).contains(this);
+            return compareTo(INSTANCES) < 0 && this != NETWORK_ITEMS && this != VOLUMES;
         }
     }
 
