@@ -47,7 +47,10 @@ final class CheckRegistry {
                     new Entry(
                             new CheckId("OTHER_SERVICES", CheckCode.CEPH_HEALTH),
                             new HostServiceCheck(HostServices.OTHER)),
-                    new Entry(new CheckId("BACKUPS", CheckCode.BACKUP_PINS), new BackupsCheck()));
+                    new Entry(new CheckId("BACKUPS", CheckCode.BACKUP_PINS), new BackupsCheck()),
+                    new Entry(
+                            new CheckId("LEFT_PAUSED", CheckCode.AUTOSTART_FAILED),
+                            new LeftPausedCheck()));
 
     record Entry(CheckId id, HealthCheck check) {}
 

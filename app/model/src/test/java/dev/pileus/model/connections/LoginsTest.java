@@ -63,6 +63,15 @@ class LoginsTest {
     }
 
     @Test
+    void aChildProcessTakesOverTheLoginWithoutAClientKey() throws Exception {
+        try (var cluster = open(logIn());
+                var child = ClusterConnection.takeOver(cluster.handover())) {
+            assertThat(child.server().get().isTrusted()).isTrue();
+            assertThat(child.certificate()).isEmpty();
+        }
+    }
+
+    @Test
     void keepsOneSessionOfLxdAndReplacesAnInvalidOne() throws Exception {
         server.lxd = true;
         var connection = logIn();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,7 @@ class InterruptionIT {
             holdsAndGivesBack(run, api, Action.PAUSE, "Frozen");
             holdsAndGivesBack(run, api, Action.STOP, "Stopped");
             resumesAtTheDeadline(run, api);
+            theWatchdogResumesForASuspendedRun(connection);
             var failing = new InterruptionTarget(WEB, Action.PAUSE, "false", "echo c >>/log", LONG);
             assertThatThrownBy(() -> run.begin(List.of(failing), LONG, () -> false))
                     .isInstanceOf(FailedException.class);
@@ -92,10 +96,14 @@ class InterruptionIT {
         assertThat(execute(api, "no-such-program").status()).hasValue(127);
         assertThat(execute(api, "echo broken >&2; exit 3").failure().map(InterruptionIT::said))
                 .hasValue("The command exited with status 3. Its last output: broken");
-        assertThat(execute(api, "i=0; while [ $i -lt 9000 ]; do i=$((i+1)); echo $i; done").output())
+        assertThat(
+                        execute(api, "i=0; while [ $i -lt 9000 ]; do i=$((i+1)); echo $i; done")
+                                .output())
                 .endsWith("8999\n9000")
                 .hasSizeLessThan(1001);
-        var slow = new InstanceCommand("exec sleep 1000", Duration.ofMillis(1)).run(api, WEB, () -> false);
+        var slow =
+                new InstanceCommand("exec sleep 1000", Duration.ofMillis(1))
+                        .run(api, WEB, () -> false);
         assertThat(slow.status()).isEmpty();
         assertThat(said(slow.failure().orElseThrow())).contains("did not end within");
         await().atMost(LONG).until(() -> !execute(api, "ps").output().contains("sleep 1000"));
@@ -122,6 +130,23 @@ class InterruptionIT {
             await().atMost(LONG).until(() -> pause.isOver() && web(api).isRunning());
             assertThat(pause.end().intact()).isFalse();
         }
+    }
+
+    private static void theWatchdogResumesForASuspendedRun(ClusterConnection connection) {
+        var api = connection.api();
+        var watchdog = Watchdog.start(Watchdog.command(), connection.handover());
+        try {
+            var mark = PauseMark.own(web(api), false, Instant.now(), LONG);
+            var freeze = new InstanceStateChange("freeze", -1, false, false);
+            OperationWaiter.finish(api, api.instances().change("default", "web", freeze), LONG);
+            var left = new Obligation(WEB, Obligation.Stage.ANSWERED, mark, null);
+            watchdog.tell(new Watchdog.Message(WEB, left, Duration.ZERO));
+            await().atMost(LONG).until(() -> web(api).isRunning());
+            watchdog.tell(new Watchdog.Message(WEB, null, null));
+        } finally {
+            watchdog.dismiss();
+        }
+        await().atMost(LONG).until(() -> !watchdog.isAlive());
     }
 
     private static InstanceCommand.Result execute(ServerApi api, String line) {
