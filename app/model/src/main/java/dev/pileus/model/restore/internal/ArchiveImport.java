@@ -1,5 +1,10 @@
 package dev.pileus.model.restore.internal;
 
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.time.InstantSource;
+import dev.pileus.client.BackupCalls;
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.client.Accepted;
@@ -10,7 +15,6 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
-import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,12 +39,28 @@ public sealed interface ArchiveImport extends Task {
     /// @param source the instance as the server that exported it has described it
     static ArchiveImport ofInstance(
             Path file, ImportTarget target, ConfigRewrite rewrite, Instance source) {
-        return new OfInstance(file, target, rewrite, source);
+        return new OfInstance(file, target, rewrite, source, Options.DEFAULT);
+    }
+
+    /// Returns the import of an instance that, like its snapshots, has no profiles and only the
+    /// keys and devices of `definition`.
+    static ArchiveImport ofReplaced(Path file, ImportTarget target, Instance definition) {
+        var options = new Options(InstantSource.system(), Optional.empty(), true);
+        return new OfInstance(file, target, ConfigRewrite.NONE, definition, options);
     }
 
     /// Returns the import of a volume from its archive, or from a file named `*.iso`.
     static ArchiveImport ofVolume(Path file, ImportTarget target) {
-        return new OfVolume(file, target);
+        return new OfVolume(file, target, InstantSource.system());
+    }
+
+    /// How an instance is imported.
+    ///
+    /// @param time tells which expiry dates have passed
+    /// @param planned the way that the plan has named; empty for the best one
+    /// @param replaces see [#ofReplaced]
+    record Options(InstantSource time, Optional<MemberUpload> planned, boolean replaces) {
+        static final Options DEFAULT = new Options(InstantSource.system(), Optional.empty(), false);
     }
 
     Path file();
@@ -79,7 +99,7 @@ public sealed interface ArchiveImport extends Task {
                         part -> share.accept(SENT + (1 - SENT) * part)));
     }
 
-    record OfVolume(Path file, ImportTarget target) implements ArchiveImport {
+    record OfVolume(Path file, ImportTarget target, InstantSource time) implements ArchiveImport {
         @Override
         public void requireFreeName(ServerApi server) {
             ArchiveTransfer.requireFreeName(server, target.volume());
@@ -87,36 +107,28 @@ public sealed interface ArchiveImport extends Task {
 
         @Override
         public void create(ServerApi server, DoubleConsumer share) {
-            upload(
-                    server,
-                    file,
-                    share,
-                    sent ->
-                            file.toString().endsWith(".iso")
-                                    ? server.backups()
-                                            .importIso(
-                                                    target.project(),
-                                                    target.pool(),
-                                                    target.member(),
-                                                    file,
-                                                    target.name(),
-                                                    sent)
-                                    : server.backups()
-                                            .importVolume(
-                                                    target.project(),
-                                                    target.pool(),
-                                                    target.member(),
-                                                    file,
-                                                    target.name(),
-                                                    sent));
+            upload(server, file, share, sent -> send(server.backups(), sent));
+        }
+
+        private Accepted send(BackupCalls calls, LongConsumer sent) {
+            var project = target.project();
+            if (file.toString().endsWith(".iso")) {
+                return calls.importIso(
+                        project, target.pool(), target.member(), file, target.name(), sent);
+            }
+            var archive = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), time.instant());
+            return calls.importVolume(
+                    project, target.pool(), target.member(), target.name(), archive.writer(file, sent));
         }
     }
 
-    /// Incus and LXD create an instance on the member that receives it. If the target cannot be
-    /// reached directly, the instance is imported without its volumes, which that member may lack,
-    /// then moved and attached.
-    record OfInstance(Path file, ImportTarget target, ConfigRewrite rewrite, Instance source)
+    /// With [MemberUpload#MOVE], the instance is imported without its volumes, which the receiving
+    /// member may lack, then moved and attached.
+    record OfInstance(
+            Path file, ImportTarget target, ConfigRewrite rewrite, Instance source, Options options)
             implements ArchiveImport {
+        private static final String ISOLATED = "security.idmap.isolated";
+
         @Override
         public void requireFreeName(ServerApi server) {
             if (target.findInstance(server).isPresent()) {
@@ -126,45 +138,61 @@ public sealed interface ArchiveImport extends Task {
 
         @Override
         public void create(ServerApi server, DoubleConsumer share) {
-            var receiver = ArchiveTransfer.receiver(server, target.member());
-            var told = receiver.server().get();
-            boolean direct =
-                    isTarget(told.environment().serverName())
-                            || Capabilities.of(told).importsOnTarget();
-            var archive = new ArchiveRewrite(rewrite, direct ? Set.of() : volumeDevices());
-            upload(
+            var way =
+                    options.planned()
+                            .filter(MemberUpload.MOVE::equals)
+                            .orElseGet(() -> MemberUpload.to(server, target.member()));
+            if (way != options.planned().orElse(way)) {
+                throw new FailedException(Phrase.of("restore.import.unreachable", target.member()));
+            }
+            boolean direct = way != MemberUpload.MOVE;
+            var archive =
+                    new ArchiveRewrite(
+                            rewrite,
+                            direct ? Set.of() : volumeDevices(),
+                            options.time().instant(),
+                            Optional.of(source).filter(_ -> options.replaces()));
+            var place = direct ? target : target.on("");
+            way.send(
                     server,
-                    file,
-                    share,
-                    sent ->
-                            receiver.backups()
-                                    .importInstance(
-                                            target.project(),
-                                            target.name(),
-                                            target.pool(),
-                                            direct ? target.member() : "",
-                                            archive.writer(file, sent)));
+                    target,
+                    receiver ->
+                            upload(
+                                    server,
+                                    file,
+                                    share,
+                                    sent -> send(receiver, place, archive.writer(file, sent))));
             finish(server);
+        }
+
+        private static Accepted send(
+                ServerApi receiver, ImportTarget place, BackupCalls.ArchiveWriter archive) {
+            return receiver.backups()
+                    .importInstance(
+                            place.project(), place.name(), place.pool(), place.member(), archive);
         }
 
         /// Does what follows the import. May be repeated after an interruption.
         void finish(ServerApi server) {
             try {
                 var calls = server.instances();
-                if (!isTarget(calls.get(target.project(), target.name()).value().location())) {
+                var imported = calls.get(target.project(), target.name()).value();
+                boolean misplaced = !isTarget(imported.location());
+                if (misplaced) {
                     OperationWaiter.finish(
                             server,
                             calls.move(target.project(), target.name(), target.member(), false),
                             TIMEOUT);
                 }
-                var present = calls.get(target.project(), target.name());
-                var update = finished(present.value());
-                if (!update.equals(present.value().writable())) {
-                    OperationWaiter.finish(
-                            server,
-                            calls.update(target.project(), target.name(), update, present.etag()),
-                            TIMEOUT);
+                var isolated = imported.setting(ISOLATED);
+                if (Flags.isOn(isolated)
+                        && (misplaced || options.planned().equals(Optional.of(MemberUpload.MOVE)))) {
+                    // A move keeps the ID range, which was free only on the receiving member. Any
+                    // change of this key, even of its spelling, makes the server choose anew.
+                    update(server, config -> config.put(ISOLATED, isolated.equals("1") ? "on" : "1"));
+                    update(server, config -> config.compute(ISOLATED, (key, _) -> source.config().get(key)));
                 }
+                update(server, _ -> {});
             } catch (ClientException | FailedException failure) {
                 throw new FailedException(
                         Phrase.of("restore.import.unfinished", target.key().title()),
@@ -172,8 +200,21 @@ public sealed interface ArchiveImport extends Task {
             }
         }
 
-        private InstanceUpdate finished(Instance present) {
-            var config = new TreeMap<>(present.config());
+        private void update(ServerApi server, Consumer<Map<String, String>> change) {
+            var present = server.instances().get(target.project(), target.name());
+            var update = finished(present.value(), change);
+            if (!update.equals(present.value().writable())) {
+                OperationWaiter.finish(
+                        server,
+                        server.instances()
+                                .update(target.project(), target.name(), update, present.etag()),
+                        TIMEOUT);
+            }
+        }
+
+        private InstanceUpdate finished(Instance present, Consumer<Map<String, String>> change) {
+            var config = new TreeMap<>(ConfigRewrite.NONE.config(present.config()));
+            change.accept(config);
             config.remove(Instance.EVACUATE_ORIGIN);
             if (!present.isUp()) {
                 // The daemon would otherwise start the instance at its next start.

@@ -1,11 +1,14 @@
 package dev.pileus.model.restore.internal;
 
+import java.util.Optional;
+import java.util.List;
+import java.time.Instant;
+import dev.pileus.api.Instance;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.base.internal.tar.TarEditor;
-import dev.pileus.base.internal.tar.TarReader;
 import dev.pileus.client.BackupCalls;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -23,23 +26,30 @@ import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/// Changes the configuration in the archive of an instance while it is uploaded. The servers'
+/// Changes the configuration in the archive of an instance or volume while it is uploaded. The servers'
 /// override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a key nor
 /// reach snapshots. Root disks are left to the header for the pool.
 ///
 /// @param detached the devices to turn off in the instance, but not in its snapshots
-record ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached) {
+/// @param now expiry dates up to this time are cleared, or the server would delete those snapshots
+/// @param replacement supplies all keys and devices of the instance and its snapshots, which lose
+///   their profiles
+record ArchiveRewrite(
+        ConfigRewrite rewrite, Set<String> detached, Instant now, Optional<Instance> replacement) {
     static final Map<String, String> TURNED_OFF = Map.of("type", "none");
 
-    private static final String INDEX = "backup/index.yaml";
     private static final Set<String> DOCUMENTS =
-            Set.of(INDEX, "backup/container/backup.yaml", "backup/virtual-machine/backup.yaml");
+            Set.of(ArchiveSnapshots.INDEX, "backup/container/backup.yaml", "backup/virtual-machine/backup.yaml");
+
+    ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
+        this(rewrite, detached, now, Optional.empty());
+    }
 
     /// Returns the writer of an archive, which sends the file's own bytes if nothing in it changes.
     ///
     /// @param progress receives the number of bytes read from the file
     BackupCalls.ArchiveWriter writer(Path file, LongConsumer progress) {
-        boolean changes = changes(file);
+        private boolean changes = changes(file);
         return upload -> {
             try (var channel = Files.newByteChannel(file)) {
                 var bytes = ArchiveTransfer.reporting(channel, progress);
@@ -58,17 +68,19 @@ record ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached) {
     }
 
     /// Decides by the index, which is the first entry and repeats the configuration.
-    private boolean changes(Path file) {
-        var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of());
-        if (equals(unchanged)) {
+    boolean changes(Path file) {
+        var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);
+        var snapshots = ArchiveSnapshots.read(file, now);
+        if (snapshots.isEmpty() && equals(unchanged)) {
             return false;
         }
-        try (var bytes = Files.newInputStream(file);
-                var plain = Decompression.of(bytes)) {
-            var tar = new TarReader(plain);
-            var first = tar.next().filter(entry -> entry.name().equals(INDEX));
-            var index = first.isPresent() ? TarEditor.text(tar, first.get()) : "";
-            return index.lines().noneMatch("config:"::equals)
+        try {
+            var index = ArchiveSnapshots.index(file);
+            if (index.lines().noneMatch("config:"::equals)) {
+                return !equals(unchanged);
+            }
+            return snapshots.filter(one -> !one.expired().isEmpty()).isPresent()
+                    || index.contains(ConfigRewrite.BACKUP_MARKS)
                     || !edit(index).equals(unchanged.edit(index));
         } catch (IOException unreadable) {
             throw new FailedException(
@@ -82,7 +94,8 @@ record ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached) {
     /// Edits the text of `index.yaml` or `backup.yaml`.
     String edit(String text) {
         try {
-            return YamlWriter.write(document(YamlReader.read(text)));
+            var unexpired = YamlWriter.write(ArchiveSnapshots.unexpired(YamlReader.read(text), now));
+            return YamlWriter.write(document(YamlReader.read(unexpired)));
         } catch (YamlException invalid) {
             throw new FailedException(Phrase.of("restore.import.invalid", ErrorTexts.of(invalid)));
         }
@@ -122,6 +135,11 @@ record ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached) {
         var result = new LinkedHashMap<String, Object>(described.entries());
         result.put("config", rewrite.config(texts(described.get("config"))));
         result.put("devices", devices);
+        replacement.ifPresent(other -> {
+            result.putAll(Map.of("config", other.config(), "expanded_config", other.config()));
+            result.putAll(Map.of("devices", other.devices(), "expanded_devices", other.devices()));
+            result.putAll(Map.of("profiles", List.of(), "ephemeral", false, "stateful", false));
+        });
         return result;
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// The changes that the keys and devices of an instance, snapshot or profile need on a target.
 ///
 /// @param pools the new names by the old ones, as in `networks`
-/// @param volumes the new names of attached volumes, by the old `POOL/NAME`
+/// @param volumes the new names of attached volumes, by the old `POOL/NAME`; an empty name turns the device off
 /// @param added devices that an instance gets unless it has one of that name
 /// @param identity a new UUID, with which the generated MAC addresses are dropped; empty to keep
 ///   both
@@ -24,6 +24,9 @@ public record ConfigRewrite(
             new ConfigRewrite(KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), Map.of(), "");
 
     static final String UUID_KEY = "volatile.uuid";
+
+    /// The prefix of the keys that mark an instance while a backup runs. They never come back.
+    static final String BACKUP_MARKS = "user.pileus.pause.";
 
     public ConfigRewrite {
         pools = changes(pools);
@@ -103,6 +106,7 @@ public record ConfigRewrite(
 
     public Map<String, String> config(Map<String, String> config) {
         var result = keys.apply("instance", config);
+        result.keySet().removeIf(key -> key.startsWith(BACKUP_MARKS));
         if (!identity.isEmpty()) {
             result.keySet()
                     .removeIf(key ->
@@ -130,6 +134,9 @@ public record ConfigRewrite(
                     network(device.network()));
         }
         var volume = volumes.get(device.pool() + "/" + device.volume());
+        if ("".equals(volume)) {
+            return ArchiveRewrite.TURNED_OFF;
+        }
         if (volume != null) {
             result.put("source", volume + device.get("source").substring(device.volume().length()));
         }

@@ -3,6 +3,7 @@ package dev.pileus.model.restore.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.base.internal.tar.TarReader;
@@ -86,7 +87,7 @@ class ArchiveRewriteTest {
 
     private byte[] upload(String network) throws IOException {
         var upload = new ByteArrayOutputStream();
-        new ArchiveRewrite(ConfigRewrite.NONE.withNetworks(Map.of(network, "new")), Set.of())
+        new ArchiveRewrite(ConfigRewrite.NONE.withNetworks(Map.of(network, "new")), Set.of(), Instant.EPOCH)
                 .writer(archive, _ -> {})
                 .writeTo(upload);
         return upload.toByteArray();
