@@ -49,7 +49,7 @@ record ArchiveRewrite(
     ///
     /// @param progress receives the number of bytes read from the file
     BackupCalls.ArchiveWriter writer(Path file, LongConsumer progress) {
-        private boolean changes = changes(file);
+        boolean changes = changes(file);
         return upload -> {
             try (var channel = Files.newByteChannel(file)) {
                 var bytes = ArchiveTransfer.reporting(channel, progress);
@@ -68,7 +68,7 @@ record ArchiveRewrite(
     }
 
     /// Decides by the index, which is the first entry and repeats the configuration.
-    boolean changes(Path file) {
+    private boolean changes(Path file) {
         var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);
         var snapshots = ArchiveSnapshots.read(file, now);
         if (snapshots.isEmpty() && equals(unchanged)) {

@@ -1,7 +1,6 @@
 package dev.pileus.model.restore.internal;
 
 import dev.pileus.model.backup.internal.BackupItem;
-import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
@@ -31,7 +30,8 @@ final class ArchiveSteps {
     /// @param restored false if the target's own volume of that name takes its place
     private record PlacedVolume(ImportTarget target, boolean restored) {}
 
-    private final StoredBackup backup;
+    private final RestoreFidelity fidelity;
+    private final boolean mixed;
     private final RestoreScope scope;
     private final RestoreRequest request;
     private final TargetSurvey survey;
@@ -49,14 +49,15 @@ final class ArchiveSteps {
     /// @param request with a complete mapping
     /// @param planned the definitions that the target will have
     ArchiveSteps(
-            StoredBackup backup,
+            RestoreFidelity fidelity,
             RestoreScope scope,
             RestoreRequest request,
             TargetSurvey survey,
             ClusterDefinitions planned,
             ConfigRewrite rewrite,
             RestoreDraft draft) {
-        this.backup = backup;
+        this.fidelity = fidelity;
+        mixed = fidelity.isMixed(scope.items());
         this.scope = scope;
         this.request = request;
         this.survey = survey;
@@ -110,11 +111,11 @@ final class ArchiveSteps {
             }
             volumes.put(item, new PlacedVolume(target, false));
         } else if (admits(
-                title, check.addVolume(RestoreScope.volume(item), target, item.bytes()))) {
+                title, check.addVolume(RestoreScope.volume(item), target, item.bytes(), fidelity.content(item)))) {
             addImport(
                     item,
                     "restore.step.volume",
-                    ArchiveImport.ofVolume(backup.file(item), target),
+                    new ArchiveImport.OfVolume(fidelity.backup(item).file(item), target, fidelity.time()),
                     List.of());
             volumes.put(item, new PlacedVolume(target, true));
         }
@@ -211,14 +212,15 @@ final class ArchiveSteps {
             BackupItem item, ImportTarget target, List<PlacedVolume> attached, boolean begun) {
         var source = RestoreScope.instance(item);
         var title = target.key().title();
-        var named =
-                request.newName().isEmpty()
-                        ? rewrite
-                        : rewrite.withVolumes(renamedVolumes).withIdentity(newUuid(item, target));
+        var discs = missingDiscs(item, target);
+        var sources = new HashMap<>(renamedVolumes);
+        discs.forEach(disc -> sources.put(disc.pool() + "/" + disc.volume(), ""));
+        var named = rewrite.withVolumes(sources).withIdentity(request.newName().isEmpty() ? "" : newUuid(item, target));
         var own = named.overridingProfiles(source, target, planned);
-        if (!begun && !admits(title, check.add(source, target, own, item.bytes()))) {
+        if (!begun && !admits(title, check.add(source, target, own, item.bytes(), fidelity.content(item)))) {
             return;
         }
+        discs.forEach(disc -> fidelity.add(Remark.caution("restore.differs.iso", title, disc.volume())));
         check.importCaution(source, target).ifPresent(draft::add);
         own.added().keySet().stream()
                 .sorted()
@@ -240,7 +242,7 @@ final class ArchiveSteps {
         addImport(
                 item,
                 begun ? "restore.step.finish" : "restore.step.instance",
-                ArchiveImport.ofInstance(backup.file(item), target, own, source),
+                new ArchiveImport.OfInstance(fidelity.backup(item).file(item), target, own, source, fidelity.options(target)),
                 restored.stream().map(one -> ApiObject.of(BackupItem.Kind.VOLUME, one)).toList());
         if (!request.newName().isEmpty()) {
             draft.add(Remark.neutral("restore.note.identity", title));
@@ -251,6 +253,15 @@ final class ArchiveSteps {
             draft.add(Remark.neutral("restore.note.originals"));
         }
         addStart(item, target);
+    }
+
+    /// Returns the disks whose ISO volume neither the backup nor the target has.
+    private List<DeviceReferences> missingDiscs(BackupItem item, ImportTarget target) {
+        var home = scope.home(item.project(), ProjectFeatures.VOLUMES);
+        return DeviceReferences.of(RestoreScope.instance(item).expandedDevices())
+                .filter(disk -> disk.needsVolume() && fidelity.isUnsavedIso(item, home, disk))
+                .filter(disk -> !check.hasVolume(rewrite.pool(disk.pool()), disk.volume(), target))
+                .toList();
     }
 
     /// Derives an unused UUID, so that planning again gives an equal plan.
@@ -270,18 +281,22 @@ final class ArchiveSteps {
     private void addImport(
             BackupItem item, String actionKey, ArchiveImport upload, List<ApiObject> needs) {
         var target = upload.target();
-        var details =
-                new Phrase.Joined(
-                        " · ",
-                        List.of(
-                                Phrase.verbatim(VolumeChange.place(target.pool(), target.member())),
-                                new Phrase.Bytes(item.bytes())));
+        var backup = fidelity.backup(item);
+        var place = VolumeChange.place(target.pool(), target.member());
+        var details = new ArrayList<>(List.of(Phrase.verbatim(place), new Phrase.Bytes(item.bytes())));
+        if (mixed) {
+            details.add(Phrase.verbatim(backup.id()));
+        }
+        if (!item.capture().isOneMoment()) {
+            details.add(item.capture().words());
+        }
+        fidelity.add(item, target);
         draft.add(
                 item.kind() == BackupItem.Kind.VOLUME ? Phase.VOLUMES : Phase.INSTANCES,
                 new Step(
                         target.key().title(),
                         Phrase.of(actionKey),
-                        details,
+                        new Phrase.Joined(" · ", details),
                         "",
                         new ArchiveTask(backup, item, upload, needs, survey.journal())));
         draft.count(ApiObject.of(item.kind(), target));
@@ -304,6 +319,7 @@ final class ArchiveSteps {
 
     private void keepRestored(BackupItem item, ImportTarget target) {
         draft.count(ApiObject.of(item.kind(), target));
+        fidelity.addRestored(item);
         resumed.add(target.key().title());
     }
 

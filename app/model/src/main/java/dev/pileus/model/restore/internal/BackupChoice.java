@@ -1,5 +1,8 @@
 package dev.pileus.model.restore.internal;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.time.InstantSource;
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.StoredBackup;
@@ -10,17 +13,33 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// The backup that a command restores.
-///
-/// @param skipped the newer backups that were passed over
-public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
+/// The backups that a command restores from.
+public final class BackupChoice {
     /// The digits of a fingerprint that are shown, and needed to name a cluster.
     private static final int FINGERPRINT = 12;
 
     private static final String LATEST = "latest";
 
-    /// Finds the named backup, or else the newest complete one that was asked to hold the
-    /// selection; blocks.
+    private final RestoreSource source;
+    private final List<Phrase> notices;
+    private final InstantSource time;
+
+    private BackupChoice(RestoreSource source, List<Phrase> notices, InstantSource time) {
+        this.source = source;
+        this.notices = notices;
+        this.time = time;
+    }
+
+    static BackupChoice of(StoredBackup backup, InstantSource time) {
+        return new BackupChoice(RestoreSource.of(backup), List.of(), time);
+    }
+
+    public static BackupChoice of(Path from, String id, String cluster, RestoreSelection selection) {
+        return of(from, id, cluster, selection, InstantSource.system());
+    }
+
+    /// Finds the named backup, or else the newest whole archive of everything selected; blocks. A
+    /// backup that is dated in the future counts as the oldest.
     ///
     /// @param from a folder of backups, or the folder of one
     /// @param id may be empty, or `latest` for the newest that has ended
@@ -28,7 +47,7 @@ public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
     ///   folder has one cluster
     /// @throws FailedException if there is none, or the cluster is ambiguous
     public static BackupChoice of(
-            Path from, String id, String cluster, RestoreSelection selection) {
+            Path from, String id, String cluster, RestoreSelection selection, InstantSource time) {
         var all =
                 (Files.exists(from.resolve(BackupManifest.FILE))
                                 ? List.of(BackupFolder.readOne(from))
@@ -47,56 +66,66 @@ public record BackupChoice(StoredBackup backup, List<StoredBackup> skipped) {
                                     || one.id().equals(id)
                                     || id.equals(String.valueOf(one.directory().getFileName())))
                     .findFirst()
-                    .map(one -> new BackupChoice(one, List.of()))
+                    .map(one -> of(one, time))
                     .orElseThrow(() ->
                             new FailedException(Phrase.of("backup.unknown", from.toString(), id)));
         }
         requireOneCluster(all);
-        var holding =
-                all.stream()
-                        .filter(one -> one.manifest().isPresent() && holds(one, selection))
-                        .toList();
-        var candidates = holding.isEmpty() || id.equals(LATEST) ? all : holding;
-        var chosen =
-                candidates.stream()
-                        .filter(one ->
-                                id.equals(LATEST)
-                                        ? one.state() != StoredBackup.State.PARTIAL
-                                        : one.isComplete())
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new FailedException(
-                                        holding.isEmpty()
-                                                ? Phrase.of("restore.choice.none", from.toString())
-                                                : Phrase.of(
-                                                        "restore.choice.flawed",
-                                                        holding.getFirst().id(),
-                                                        holding.getFirst().state().words())));
-        return new BackupChoice(chosen, all.subList(0, all.indexOf(chosen)));
+        var now = time.instant();
+        // If all are in the future, it is this computer's clock that is wrong.
+        boolean dated = all.stream().anyMatch(one -> !one.isFuture(now));
+        var misdated = all.stream().filter(one -> dated && one.isFuture(now)).toList();
+        var ordered = all.stream().sorted(Comparator.comparing(misdated::contains)).toList();
+        var usable = ordered.stream().filter(one -> id.isEmpty() ? one.manifest().isPresent() : hasEnded(one)).toList();
+        if (usable.isEmpty()) {
+            throw new FailedException(
+                    all.isEmpty()
+                            ? Phrase.of("restore.choice.none", from.toString())
+                            : Phrase.of("restore.choice.flawed", all.getFirst().id(), all.getFirst().state().words()));
+        }
+        var source =
+                id.isEmpty()
+                        ? new NewestArchives(usable, misdated, selection).source()
+                        : RestoreSource.of(usable.getFirst());
+        var passedOver =
+                ordered.stream()
+                        .takeWhile(one -> !one.equals(source.backup()))
+                        .filter(one -> source.archives().values().stream().noneMatch(used -> used.backup().equals(one)))
+                        .limit(3)
+                        .map(one ->
+                                one.isComplete()
+                                        ? Phrase.of("restore.choice.narrower", one.id())
+                                        : Phrase.of("restore.choice.newer", one.id(), one.state().words()));
+        var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
+        return new BackupChoice(source, Stream.concat(future, passedOver).toList(), time);
+    }
+
+    /// Returns the backup whose definitions and settings count.
+    public StoredBackup backup() {
+        return source.backup();
     }
 
     /// Returns a sentence for each of the newest backups that were passed over.
     public List<Phrase> notices() {
-        return skipped.stream()
-                .limit(3)
-                .map(one ->
-                        one.isComplete()
-                                ? Phrase.of("restore.choice.narrower", one.id())
-                                : Phrase.of("restore.choice.newer", one.id(), one.state().words()))
-                .toList();
+        return notices;
+    }
+
+    RestoreSource source() {
+        return source;
+    }
+
+    InstantSource time() {
+        return time;
+    }
+
+    private static boolean hasEnded(StoredBackup backup) {
+        return backup.state() != StoredBackup.State.PARTIAL && backup.state() != StoredBackup.State.THINNED;
     }
 
     private static boolean isOf(BackupManifest.Source source, String cluster) {
         return source.name().equals(cluster)
                 || cluster.isEmpty()
                 || (cluster.length() >= FINGERPRINT && source.certificate().startsWith(cluster));
-    }
-
-    private static boolean holds(StoredBackup backup, RestoreSelection selection) {
-        var scope = backup.manifest().orElseThrow().scope();
-        return selection.isSingle()
-                ? backup.items().stream().anyMatch(selection::includes)
-                : scope.names().isEmpty() && scope.includesProject(selection.project());
     }
 
     private static void requireOneCluster(List<StoredBackup> backups) {

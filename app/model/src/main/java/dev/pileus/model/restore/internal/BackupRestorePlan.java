@@ -31,8 +31,28 @@ record BackupRestorePlan(
         List<Remark> remarks,
         List<Phrase> statements,
         List<ApiObject> restored,
-        RestoreJournal journal)
+        RestoreJournal journal,
+        Findings findings)
         implements StepPlan {
+    /// What the plan and its result say about the archives.
+    ///
+    /// @param backups the IDs of those that hold them
+    /// @param whole false if an archive may lack files
+    record Findings(List<String> backups, List<Remark> cautions, boolean whole) {}
+
+    BackupRestorePlan(StoredBackup backup, Phrase target, List<Step> steps, Set<Step> essential, List<Omitted> omitted, List<Remark> remarks, List<Phrase> statements, List<ApiObject> restored, RestoreJournal journal) {
+        this(backup, target, steps, essential, omitted, remarks, statements, restored, journal, new Findings(List.of(backup.id()), List.of(), true));
+    }
+
+    BackupRestorePlan with(Findings other) {
+        return new BackupRestorePlan(backup, target, steps, essential, omitted, remarks, statements, restored, journal, other);
+    }
+
+    /// Returns whether all that was asked for comes back.
+    boolean isWhole() {
+        return omitted.isEmpty() && findings.whole();
+    }
+
     /// Something that will not be restored.
     record Omitted(String subject, Phrase why) {
         Phrase sentence() {
@@ -48,7 +68,7 @@ record BackupRestorePlan(
     @Override
     public List<Object> arguments() {
         return List.of(
-                backup.id(),
+                String.join(", ", findings.backups()),
                 backup.manifest().orElseThrow().cluster().name(),
                 new Phrase.FullMoment(backup.startedAt()),
                 restored.size(),
@@ -87,7 +107,7 @@ record BackupRestorePlan(
                         ? Stream.<Remark>empty()
                         : Stream.of(Remark.caution("restore.omitted.planned", omittedNames()));
         return Stream.concat(
-                        left,
+                        Stream.concat(left, findings.cautions().stream()),
                         remarks.stream()
                                 .filter(one -> !TargetCheck.isObstacle(one))
                                 .sorted(Comparator.comparing(one -> one.tone() == Tone.NEUTRAL)))
@@ -135,7 +155,7 @@ record BackupRestorePlan(
         return Optional.of(
                 new Remark(
                         Tone.CAUTION,
-                        Phrase.of("restore.plan.rest", done.size(), steps.size(), backup.id()),
+                        Phrase.of(findings.backups().size() > 1 ? "restore.plan.restOfSeveral" : "restore.plan.rest", done.size(), steps.size(), backup.id()),
                         open.isEmpty()
                                 ? Phrase.verbatim("")
                                 : Phrase.of(
@@ -151,14 +171,16 @@ record BackupRestorePlan(
         if (outcome.isDone()) {
             restored.forEach(journal::forget);
         }
-        if (omitted.isEmpty()) {
-            return outcome;
-        }
         var told = new ArrayList<>(outcome.remarks());
-        told.add(
-                outcome.isDone() ? 0 : told.size(),
-                Remark.caution("restore.omitted.result", omittedNames()));
-        return new Outcome(false, told, outcome.states(), Optional.empty());
+        if (!omitted.isEmpty()) {
+            told.add(
+                    outcome.isDone() ? 0 : told.size(),
+                    Remark.caution("restore.omitted.result", omittedNames()));
+        }
+        if (outcome.isDone()) {
+            told.addAll(findings.whole() ? told.size() : 0, findings.cautions());
+        }
+        return new Outcome(outcome.isDone() && isWhole(), told, outcome.states(), Optional.empty());
     }
 
     private Phrase omittedNames() {

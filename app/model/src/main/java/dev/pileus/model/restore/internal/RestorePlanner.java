@@ -1,5 +1,7 @@
 package dev.pileus.model.restore.internal;
 
+import java.util.function.Function;
+import java.time.InstantSource;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupDefinitions;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Plans restores of one backup into one cluster, as it was when it was read. Only [#read] blocks.
+/// Plans restores into one cluster, as it was when it was read. [#read] and [#request] block.
 public final class RestorePlanner {
     private static final Set<Part> NEEDED =
             EnumSet.of(
@@ -39,17 +41,27 @@ public final class RestorePlanner {
                     Part.PROFILES,
                     Part.PROJECTS);
 
+    private final BackupChoice choice;
     private final StoredBackup backup;
     private final BackupDefinitions saved;
     private final TargetSurvey target;
     private final String remote;
+    private final Function<String, MemberUpload> ways;
 
     RestorePlanner(
-            StoredBackup backup, BackupDefinitions saved, TargetSurvey target, String remote) {
-        this.backup = backup;
+            BackupChoice choice, BackupDefinitions saved, TargetSurvey target, String remote, Function<String, MemberUpload> ways) {
+        this.choice = choice;
+        backup = choice.backup();
         this.saved = saved;
         this.target = target;
         this.remote = remote;
+        this.ways = ways;
+    }
+
+    /// Works as [#read(BackupChoice, ServerApi, ClusterImage, Path, String)], for one backup.
+    public static RestorePlanner read(
+            StoredBackup backup, ServerApi server, ClusterImage image, Path configuration, String remote) {
+        return read(BackupChoice.of(backup, InstantSource.system()), server, image, configuration, remote);
     }
 
     /// Reads the backup's definitions, and what the image lacks of the target.
@@ -58,11 +70,12 @@ public final class RestorePlanner {
     /// @param remote the target's name in the stock client; may be empty
     /// @throws FailedException if the backup has no usable manifest, or the image is incomplete
     public static RestorePlanner read(
-            StoredBackup backup,
+            BackupChoice choice,
             ServerApi server,
             ClusterImage image,
             Path configuration,
             String remote) {
+        var backup = choice.backup();
         var manifest =
                 backup.manifest()
                         .orElseThrow(() ->
@@ -76,13 +89,14 @@ public final class RestorePlanner {
                 .ifPresent(doubt -> {
                     throw new FailedException(DoubtTexts.of(doubt));
                 });
-        var saved = backup.definitions();
+        var saved = choice.source().definitions();
         return new RestorePlanner(
-                backup,
+                choice,
                 saved,
                 TargetSurvey.read(
                         server, image, manifest, saved, RestoreJournal.of(configuration, image)),
-                remote);
+                remote,
+                member -> MemberUpload.to(server, member));
     }
 
     /// Returns the pools, networks and members that a selection needs.
@@ -97,7 +111,7 @@ public final class RestorePlanner {
 
     /// Returns whether the plan of a restore leaves out something that was asked for.
     public static boolean leavesOut(PlannedChange plan) {
-        return plan instanceof BackupRestorePlan restore && !restore.omitted().isEmpty();
+        return plan instanceof BackupRestorePlan restore && !restore.isWhole();
     }
 
     /// Returns whether two plans of a restore would send the same requests.
@@ -119,6 +133,7 @@ public final class RestorePlanner {
     BackupRestorePlan plan(RestoreRequest request) {
         var draft = new RestoreDraft();
         var scope = scope(request.selection());
+        var fidelity = new RestoreFidelity(choice.source(), target.image(), choice.time(), ways);
         var fault = fault(request, scope);
         if (fault.isPresent()) {
             draft.add(fault.get());
@@ -132,7 +147,7 @@ public final class RestorePlanner {
                             .withNetworks(mapping.networks());
             var planned = addDefinitions(scope, mapping, rewrite, draft);
             new ArchiveSteps(
-                            backup,
+                            fidelity,
                             scope,
                             new RestoreRequest(
                                     request.selection(),
@@ -145,6 +160,7 @@ public final class RestorePlanner {
                             draft)
                     .addAll();
             addDoubts(scope, request.selection(), draft);
+            fidelity.notes().forEach(draft::add);
         }
         var image = target.image();
         var hosts =
@@ -155,11 +171,11 @@ public final class RestorePlanner {
                 backup,
                 Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
                 request.selection(),
-                target.journal());
+                target.journal()).with(fidelity.findings());
     }
 
     private RestoreScope scope(RestoreSelection selection) {
-        return new RestoreScope(backup.manifest().orElseThrow(), saved, selection);
+        return new RestoreScope(choice.source().manifest(), saved, selection);
     }
 
     private Optional<Remark> fault(RestoreRequest request, RestoreScope scope) {
@@ -238,8 +254,7 @@ public final class RestorePlanner {
         }
         backup.problems().forEach(problem -> draft.add(new Remark(Tone.CAUTION, problem)));
         var taken = scope.manifest().scope();
-        if (!selection.isSingle()
-                && !(taken.names().isEmpty() && taken.includesProject(selection.project()))) {
+        if (!selection.isSingle() && !selection.isWithin(taken)) {
             draft.add(
                     Remark.caution(
                             "restore.note.narrow",

@@ -206,6 +206,8 @@ final class RestoreScope {
                                 .map(Map.Entry::getValue));
         var owners = new HashSet<>(homes());
         projects().forEach(one -> owners.add(one.name()));
+        // Network integrations belong to no project.
+        owners.add("");
         while (true) {
             var found =
                     saved.resources().stream()
@@ -219,7 +221,7 @@ final class RestoreScope {
             var inRules =
                     found.stream()
                             .flatMap(one ->
-                                    Stream.of("source", "destination")
+                                    Stream.of("source", "destination", "target_integration")
                                             .flatMap(key ->
                                                     one.entry().findValuesAsString(key).stream()));
             if (!named.addAll(words(inRules))) {
@@ -281,7 +283,7 @@ final class RestoreScope {
                 .collect(Collectors.toSet());
     }
 
-    private String home(String project, String feature) {
+    String home(String project, String feature) {
         return saved.projects().stream()
                         .anyMatch(one -> one.name().equals(project) && one.hasOwn(feature))
                 ? project

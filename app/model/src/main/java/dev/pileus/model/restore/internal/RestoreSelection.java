@@ -1,5 +1,6 @@
 package dev.pileus.model.restore.internal;
 
+import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupItem;
 import java.util.Optional;
 
@@ -19,6 +20,16 @@ public record RestoreSelection(
     public static RestoreSelection volume(String project, String pool, String name, String member) {
         return new RestoreSelection(
                 Optional.of(BackupItem.Kind.VOLUME), project, pool, name, member);
+    }
+
+    static RestoreSelection of(BackupItem item) {
+        return new RestoreSelection(
+                Optional.of(item.kind()), item.project(), item.pool(), item.name(), item.member());
+    }
+
+    /// Returns whether a backup was asked to hold all of the selected project, or of all projects.
+    boolean isWithin(BackupScope scope) {
+        return scope.names().isEmpty() && scope.includesProject(project);
     }
 
     boolean isSingle() {

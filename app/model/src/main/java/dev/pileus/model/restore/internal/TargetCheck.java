@@ -1,5 +1,6 @@
 package dev.pileus.model.restore.internal;
 
+import dev.pileus.model.restore.internal.ImportLimits.Content;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.Project;
@@ -35,8 +36,12 @@ import java.util.stream.Stream;
 /// Each one that passes counts against the next. A remark with the tone `DANGER` is an obstacle;
 /// the others are cautions. Not thread-safe.
 public final class TargetCheck {
-    /// How many times its size an archive is assumed to need at most when it is unpacked.
-    private static final int EXPANSION = 3;
+    /// The bytes that something needs for certain, and at worst.
+    private record Need(long least, long most) {
+        Need plus(Need other) {
+            return new Need(least + other.least(), most + other.most());
+        }
+    }
 
     /// A pool on one member, or on all if the member is empty.
     private record Place(String pool, String member) {}
@@ -49,7 +54,7 @@ public final class TargetCheck {
     private final Availability.Lookup availability;
     private final Set<String> online;
     private final Map<String, List<ExpandedInstance>> byProject = new HashMap<>();
-    private final Map<Place, Long> reserved = new HashMap<>();
+    private final Map<Place, Need> reserved = new HashMap<>();
     private final Map<String, MemberState.Usage> standalonePools = new HashMap<>();
 
     /// Creates the check of one plan.
@@ -119,6 +124,12 @@ public final class TargetCheck {
     /// @param bytes what it needs at least
     public List<Remark> add(
             Instance source, ImportTarget target, ConfigRewrite rewrite, long bytes) {
+        return add(source, target, rewrite, bytes, Content.of(bytes, 0, 0, false));
+    }
+
+    /// Checks an instance that arrives as an archive of `bytes`.
+    public List<Remark> add(
+            Instance source, ImportTarget target, ConfigRewrite rewrite, long bytes, Content content) {
         var found = new ArrayList<Remark>();
         var instance = ExpandedInstance.of(source, target, rewrite, definitions);
         InstanceNameRule.problem(image, target.project(), target.name())
@@ -126,7 +137,9 @@ public final class TargetCheck {
         Right.CREATE
                 .refusal(new Entity.Instance(target.project(), target.name()), image)
                 .ifPresent(found::add);
-        checkPlace(target, bytes, found);
+        var need = need(target, source.isVirtualMachine(), bytes, content);
+        checkPlace(target, need, found);
+        limits(target).ifPresent(pool -> found.addAll(pool.ofInstance(target.key().title(), source.isVirtualMachine(), instance.devices(), content)));
         checkHost(source, target.member(), found);
         var home = definitions.home(target.project(), ProjectFeatures.PROFILES);
         source.profiles().stream()
@@ -145,7 +158,7 @@ public final class TargetCheck {
         found.addAll(addresses.outsideSubnets(instance));
         if (found.stream().noneMatch(TargetCheck::isObstacle)) {
             count(instance);
-            reserved.merge(place(target.pool(), target.member()), bytes, Long::sum);
+            reserved.merge(place(target.pool(), target.member()), need, Need::plus);
         }
         return found;
     }
@@ -160,6 +173,11 @@ public final class TargetCheck {
 
     /// Checks a custom volume.
     public List<Remark> addVolume(StorageVolume source, ImportTarget target, long bytes) {
+        return addVolume(source, target, bytes, Content.of(bytes, 0, 0, false));
+    }
+
+    /// Checks a custom volume that arrives as an archive of `bytes`.
+    public List<Remark> addVolume(StorageVolume source, ImportTarget target, long bytes, Content content) {
         var found = new ArrayList<Remark>();
         var volume = volume(target.pool(), target.name(), target);
         if (volumes.contains(volume)) {
@@ -169,12 +187,27 @@ public final class TargetCheck {
             found.add(Remark.danger("restore.check.block"));
         }
         Right.CREATE.refusal(volume, image).ifPresent(found::add);
-        checkPlace(target, bytes, found);
+        var need = need(target, !source.hasFiles(), bytes, content);
+        checkPlace(target, need, found);
+        limits(target).filter(_ -> source.hasFiles()).flatMap(pool -> pool.quota(target.key().title(), source.config(), content)).ifPresent(found::add);
         if (found.stream().noneMatch(TargetCheck::isObstacle)) {
             volumes.add(volume);
-            reserved.merge(place(target.pool(), target.member()), bytes, Long::sum);
+            reserved.merge(place(target.pool(), target.member()), need, Need::plus);
         }
         return found;
+    }
+
+    boolean hasVolume(String pool, String name, ImportTarget user) {
+        return volumes.contains(volume(pool, name, user));
+    }
+
+    private Optional<ImportLimits> limits(ImportTarget target) {
+        return definitions.pool(target.pool()).map(pool -> new ImportLimits(image.server().product(), pool));
+    }
+
+    private Need need(ImportTarget target, boolean isBlock, long bytes, Content content) {
+        boolean full = limits(target).filter(pool -> pool.storesEveryByte(isBlock)).isPresent();
+        return new Need(full ? content.least() : Math.min(bytes, content.least()), content.most());
     }
 
     private void count(ExpandedInstance instance) {
@@ -182,7 +215,7 @@ public final class TargetCheck {
         byProject.computeIfAbsent(instance.key().project(), _ -> new ArrayList<>()).add(instance);
     }
 
-    private void checkPlace(ImportTarget target, long bytes, List<Remark> found) {
+    private void checkPlace(ImportTarget target, Need need, List<Remark> found) {
         if (definitions.project(target.project()).isEmpty()) {
             found.add(Remark.danger("restore.check.project", target.project()));
         }
@@ -200,11 +233,11 @@ public final class TargetCheck {
                         == Availability.State.UNAVAILABLE) {
             found.add(Remark.danger("restore.check.pool", target.pool()));
         } else if (image.definitions().pool(target.pool()).isPresent()) {
-            checkRoom(place(target.pool(), target.member()), bytes).ifPresent(found::add);
+            checkRoom(place(target.pool(), target.member()), need).ifPresent(found::add);
         }
     }
 
-    private Optional<Remark> checkRoom(Place place, long bytes) {
+    private Optional<Remark> checkRoom(Place place, Need need) {
         var name = VolumeChange.place(place.pool(), place.member());
         var members =
                 place.member().isEmpty()
@@ -222,17 +255,17 @@ public final class TargetCheck {
             return Optional.of(Remark.caution("restore.check.roomUnknown", name));
         }
         long free = space.get().total() - space.get().used();
-        long needed = reserved.getOrDefault(place, 0L) + bytes;
-        if (needed > free) {
+        var needed = reserved.getOrDefault(place, new Need(0, 0)).plus(need);
+        if (needed.least() > free) {
             return Optional.of(
                     Remark.danger(
                             "restore.check.room",
                             name,
                             new Phrase.Bytes(free),
-                            new Phrase.Bytes(needed)));
+                            new Phrase.Bytes(needed.least())));
         }
         return Optional.of(Remark.caution("restore.check.roomTight", name))
-                .filter(_ -> needed > free / EXPANSION);
+                .filter(_ -> needed.most() > free);
     }
 
     private void checkHost(Instance source, String member, List<Remark> found) {
@@ -271,7 +304,7 @@ public final class TargetCheck {
             return Optional.of(Remark.danger("restore.check.network", network));
         }
         if (device.needsVolume()
-                && !volumes.contains(volume(device.pool(), device.volume(), target))) {
+                && !hasVolume(device.pool(), device.volume(), target)) {
             return Optional.of(
                     Remark.danger(
                             "restore.check.volume",

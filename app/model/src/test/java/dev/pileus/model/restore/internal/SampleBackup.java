@@ -1,5 +1,6 @@
 package dev.pileus.model.restore.internal;
 
+import java.time.InstantSource;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
@@ -42,6 +43,8 @@ final class SampleBackup {
     BackupScope scope = BackupScope.EVERYTHING;
     String cluster = "old";
     long bytes = 1;
+    Instant startedAt = Instant.EPOCH;
+    MemberUpload way = MemberUpload.DIRECT;
 
     static PerMember<StoragePool> pool(
             String driver, Map<String, String> common, Map<String, Map<String, String>> members) {
@@ -118,8 +121,8 @@ final class SampleBackup {
     BackupManifest manifest() {
         return new BackupManifest(
                 1,
-                Instant.EPOCH,
-                Instant.EPOCH,
+                startedAt,
+                startedAt,
                 new BackupManifest.Source(
                         cluster, cluster.repeat(8), "incus", "7.0", List.of("m1", "m2")),
                 scope,
@@ -140,6 +143,10 @@ final class SampleBackup {
                         StoredBackup.State.COMPLETE,
                         Optional.of(manifest()),
                         List.of());
+        return plan(BackupChoice.of(backup, InstantSource.fixed(Instant.EPOCH)), image, selection, mapping);
+    }
+
+    BackupRestorePlan plan(BackupChoice choice, ClusterImage image, RestoreSelection selection, RestoreMapping mapping) {
         var survey =
                 new TargetSurvey(
                         image,
@@ -150,7 +157,7 @@ final class SampleBackup {
                         Set.of(),
                         new RestoreJournal(Path.of("unused")),
                         earlier);
-        return new RestorePlanner(backup, definitions(), survey, "")
+        return new RestorePlanner(choice, definitions(), survey, "", _ -> way)
                 .plan(new RestoreRequest(selection, mapping, "", false));
     }
 }
