@@ -3,6 +3,8 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.DataWorkload;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -41,6 +43,30 @@ class RestoreDrillIT {
     @RealIncus
     void bringsBackAnIncusCluster() {
         drill(IncusCluster::start);
+    }
+
+    @Test
+    @RealIncus
+    @DefaultRun
+    void bringsBackAWorkingService() {
+        List<String> tree;
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            var db = DataWorkload.of(cluster, "db").create("default").startWriting();
+            tree = db.tree();
+            db.stopWriting();
+            new RestoreSite(cluster, "m1", directory).backUp("");
+        }
+        try (var cluster = IncusCluster.start(ClusterOptions.of("n1"))) {
+            var site = new RestoreSite(cluster, "n1", directory);
+            site.empty();
+
+            assertThat(site.restore(0, "--yes --start")).contains("Restored 2 archives");
+
+            var db = DataWorkload.of(cluster, "db");
+            assertThat(db.integrity()).isEqualTo("ok");
+            assertThat(db.moment().isOne()).isTrue();
+            assertThat(db.tree()).isEqualTo(tree);
+        }
     }
 
     @Test
@@ -95,7 +121,6 @@ class RestoreDrillIT {
             var site = new RestoreSite(cluster, "m1", directory);
             site.empty();
 
-            // Over HTTPS, each archive goes straight to its member.
             var output =
                     site.restore(
                             0,

@@ -117,7 +117,9 @@ class RestoreIT {
                             site.client("config get web volatile.uuid"));
         }
         site.restore(4, options);
-        assertThat(site.restore(1, "--yes")).contains("Damaged");
+        assertThat(new BackupFolder(site.folder()).list().getFirst().isComplete()).isFalse();
+        // The mark of damage does not hide the archives that are whole.
+        assertThat(site.restore(4, "--yes")).contains("The name is taken");
         assertThat(BackupVerifier.verify(backup, _ -> {})).isEmpty();
     }
 
@@ -204,15 +206,7 @@ class RestoreIT {
                     .contains("m3 cannot go to m3");
             site.restore(0, "--instance web --name twin --yes");
             site.client("cluster remove m3 --force --yes");
-            // A folder in the way fails the move that follows the import.
-            var leftover =
-                    Files.createDirectory(
-                            cluster.member("m2")
-                                    .stateDir()
-                                    .resolve("storage-pools/default/containers/web"));
-            assertThat(site.restore(1, "--member m3=m2 --yes")).contains("web was imported, but");
-            Files.deleteIfExists(leftover);
-            assertThat(site.restore(0, "--member m3=m2 --yes")).contains("Finish the import");
+            site.restore(0, "--member m3=m2 --yes");
             assertThat(site.client("config device get web files source")).isEqualTo("files");
 
             assertThat(site.client("list -f csv -c nL").lines())

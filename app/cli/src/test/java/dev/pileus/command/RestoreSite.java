@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Json;
 import dev.pileus.testkit.RealCluster;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// One server or cluster of a restore test, reached through one member.
 ///
 /// @param directory holds the console's configuration and the backups
-record RestoreSite(RealCluster cluster, String member, Path directory) {
+record RestoreSite(RealCluster cluster, String member, Path directory, Clock clock) {
+    RestoreSite(RealCluster cluster, String member, Path directory) {
+        this(cluster, member, directory, Clock.systemUTC());
+    }
+
     /// Runs lines of the stock client, and returns the output of the last.
     String client(String lines) {
         return lines.lines()
@@ -60,7 +65,10 @@ record RestoreSite(RealCluster cluster, String member, Path directory) {
                         + (words.contains("--connect")
                                 ? ""
                                 : " --connect unix:" + cluster.socket(member));
-        var result = InProcessCommand.in(directory.resolve("console")).run(line.split(" +", -1));
+        var result =
+                InProcessCommand.in(directory.resolve("console"))
+                        .with(clock)
+                        .run(line.split(" +", -1));
         assertThat(result.status()).as(result.toString()).isEqualTo(status);
 
         return result.out() + result.err();

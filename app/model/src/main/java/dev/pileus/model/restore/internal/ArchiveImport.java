@@ -1,13 +1,10 @@
 package dev.pileus.model.restore.internal;
 
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.time.InstantSource;
-import dev.pileus.client.BackupCalls;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.client.Accepted;
+import dev.pileus.client.BackupCalls;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
@@ -18,9 +15,12 @@ import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -118,7 +118,11 @@ public sealed interface ArchiveImport extends Task {
             }
             var archive = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), time.instant());
             return calls.importVolume(
-                    project, target.pool(), target.member(), target.name(), archive.writer(file, sent));
+                    project,
+                    target.pool(),
+                    target.member(),
+                    target.name(),
+                    archive.writer(file, sent));
         }
     }
 
@@ -173,7 +177,7 @@ public sealed interface ArchiveImport extends Task {
         }
 
         /// Does what follows the import. May be repeated after an interruption.
-        void finish(ServerApi server) {
+        public void finish(ServerApi server) {
             try {
                 var calls = server.instances();
                 var imported = calls.get(target.project(), target.name()).value();
@@ -186,11 +190,17 @@ public sealed interface ArchiveImport extends Task {
                 }
                 var isolated = imported.setting(ISOLATED);
                 if (Flags.isOn(isolated)
-                        && (misplaced || options.planned().equals(Optional.of(MemberUpload.MOVE)))) {
+                        && (misplaced
+                                || options.planned().equals(Optional.of(MemberUpload.MOVE)))) {
                     // A move keeps the ID range, which was free only on the receiving member. Any
                     // change of this key, even of its spelling, makes the server choose anew.
-                    update(server, config -> config.put(ISOLATED, isolated.equals("1") ? "on" : "1"));
-                    update(server, config -> config.compute(ISOLATED, (key, _) -> source.config().get(key)));
+                    update(
+                            server,
+                            config -> config.put(ISOLATED, isolated.equals("1") ? "on" : "1"));
+                    update(
+                            server,
+                            config ->
+                                    config.compute(ISOLATED, (key, _) -> source.config().get(key)));
                 }
                 update(server, _ -> {});
             } catch (ClientException | FailedException failure) {

@@ -1,8 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import java.util.Optional;
-import java.util.List;
-import java.time.Instant;
 import dev.pileus.api.Instance;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
@@ -18,17 +15,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/// Changes the configuration in the archive of an instance or volume while it is uploaded. The servers'
-/// override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a key nor
-/// reach snapshots. Root disks are left to the header for the pool.
+/// Changes the configuration in the archive of an instance or volume while it is uploaded. The
+/// servers' override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a
+/// key nor reach snapshots. Root disks are left to the header for the pool.
 ///
 /// @param detached the devices to turn off in the instance, but not in its snapshots
 /// @param now expiry dates up to this time are cleared, or the server would delete those snapshots
@@ -39,7 +39,10 @@ record ArchiveRewrite(
     static final Map<String, String> TURNED_OFF = Map.of("type", "none");
 
     private static final Set<String> DOCUMENTS =
-            Set.of(ArchiveSnapshots.INDEX, "backup/container/backup.yaml", "backup/virtual-machine/backup.yaml");
+            Set.of(
+                    ArchiveSnapshots.INDEX,
+                    "backup/container/backup.yaml",
+                    "backup/virtual-machine/backup.yaml");
 
     ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
         this(rewrite, detached, now, Optional.empty());
@@ -94,7 +97,8 @@ record ArchiveRewrite(
     /// Edits the text of `index.yaml` or `backup.yaml`.
     String edit(String text) {
         try {
-            var unexpired = YamlWriter.write(ArchiveSnapshots.unexpired(YamlReader.read(text), now));
+            var unexpired =
+                    YamlWriter.write(ArchiveSnapshots.unexpired(YamlReader.read(text), now));
             return YamlWriter.write(document(YamlReader.read(unexpired)));
         } catch (YamlException invalid) {
             throw new FailedException(Phrase.of("restore.import.invalid", ErrorTexts.of(invalid)));

@@ -86,9 +86,12 @@ record ArchiveSnapshots(int count, List<String> expired, boolean expiring, boole
     private static Stream<YamlNode> maps(YamlNode node) {
         if (node.isMap()) {
             return Stream.concat(
-                    Stream.of(node), node.entries().values().stream().flatMap(ArchiveSnapshots::maps));
+                    Stream.of(node),
+                    node.entries().values().stream().flatMap(ArchiveSnapshots::maps));
         }
-        return node.isList() ? node.items().stream().flatMap(ArchiveSnapshots::maps) : Stream.empty();
+        return node.isList()
+                ? node.items().stream().flatMap(ArchiveSnapshots::maps)
+                : Stream.empty();
     }
 
     private static boolean hasExpired(YamlNode map, Instant now) {

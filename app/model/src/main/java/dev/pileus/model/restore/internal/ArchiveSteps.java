@@ -111,11 +111,14 @@ final class ArchiveSteps {
             }
             volumes.put(item, new PlacedVolume(target, false));
         } else if (admits(
-                title, check.addVolume(RestoreScope.volume(item), target, item.bytes(), fidelity.content(item)))) {
+                title,
+                check.addVolume(
+                        RestoreScope.volume(item), target, item.bytes(), fidelity.content(item)))) {
             addImport(
                     item,
                     "restore.step.volume",
-                    new ArchiveImport.OfVolume(fidelity.backup(item).file(item), target, fidelity.time()),
+                    new ArchiveImport.OfVolume(
+                            fidelity.backup(item).file(item), target, fidelity.time()),
                     List.of());
             volumes.put(item, new PlacedVolume(target, true));
         }
@@ -215,12 +218,18 @@ final class ArchiveSteps {
         var discs = missingDiscs(item, target);
         var sources = new HashMap<>(renamedVolumes);
         discs.forEach(disc -> sources.put(disc.pool() + "/" + disc.volume(), ""));
-        var named = rewrite.withVolumes(sources).withIdentity(request.newName().isEmpty() ? "" : newUuid(item, target));
+        var named =
+                rewrite.withVolumes(sources)
+                        .withIdentity(request.newName().isEmpty() ? "" : newUuid(item, target));
         var own = named.overridingProfiles(source, target, planned);
-        if (!begun && !admits(title, check.add(source, target, own, item.bytes(), fidelity.content(item)))) {
+        if (!begun
+                && !admits(
+                        title,
+                        check.add(source, target, own, item.bytes(), fidelity.content(item)))) {
             return;
         }
-        discs.forEach(disc -> fidelity.add(Remark.caution("restore.differs.iso", title, disc.volume())));
+        discs.forEach(
+                disc -> fidelity.add(Remark.caution("restore.differs.iso", title, disc.volume())));
         check.importCaution(source, target).ifPresent(draft::add);
         own.added().keySet().stream()
                 .sorted()
@@ -242,7 +251,12 @@ final class ArchiveSteps {
         addImport(
                 item,
                 begun ? "restore.step.finish" : "restore.step.instance",
-                new ArchiveImport.OfInstance(fidelity.backup(item).file(item), target, own, source, fidelity.options(target)),
+                new ArchiveImport.OfInstance(
+                        fidelity.backup(item).file(item),
+                        target,
+                        own,
+                        source,
+                        fidelity.options(target)),
                 restored.stream().map(one -> ApiObject.of(BackupItem.Kind.VOLUME, one)).toList());
         if (!request.newName().isEmpty()) {
             draft.add(Remark.neutral("restore.note.identity", title));
@@ -283,7 +297,8 @@ final class ArchiveSteps {
         var target = upload.target();
         var backup = fidelity.backup(item);
         var place = VolumeChange.place(target.pool(), target.member());
-        var details = new ArrayList<>(List.of(Phrase.verbatim(place), new Phrase.Bytes(item.bytes())));
+        var details =
+                new ArrayList<>(List.of(Phrase.verbatim(place), new Phrase.Bytes(item.bytes())));
         if (mixed) {
             details.add(Phrase.verbatim(backup.id()));
         }

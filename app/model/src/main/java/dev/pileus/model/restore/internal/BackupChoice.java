@@ -1,8 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.time.InstantSource;
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.StoredBackup;
@@ -10,8 +7,11 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The backups that a command restores from.
 public final class BackupChoice {
@@ -34,7 +34,8 @@ public final class BackupChoice {
         return new BackupChoice(RestoreSource.of(backup), List.of(), time);
     }
 
-    public static BackupChoice of(Path from, String id, String cluster, RestoreSelection selection) {
+    public static BackupChoice of(
+            Path from, String id, String cluster, RestoreSelection selection) {
         return of(from, id, cluster, selection, InstantSource.system());
     }
 
@@ -76,12 +77,18 @@ public final class BackupChoice {
         boolean dated = all.stream().anyMatch(one -> !one.isFuture(now));
         var misdated = all.stream().filter(one -> dated && one.isFuture(now)).toList();
         var ordered = all.stream().sorted(Comparator.comparing(misdated::contains)).toList();
-        var usable = ordered.stream().filter(one -> id.isEmpty() ? one.manifest().isPresent() : hasEnded(one)).toList();
+        var usable =
+                ordered.stream()
+                        .filter(one -> id.isEmpty() ? one.manifest().isPresent() : hasEnded(one))
+                        .toList();
         if (usable.isEmpty()) {
             throw new FailedException(
                     all.isEmpty()
                             ? Phrase.of("restore.choice.none", from.toString())
-                            : Phrase.of("restore.choice.flawed", all.getFirst().id(), all.getFirst().state().words()));
+                            : Phrase.of(
+                                    "restore.choice.flawed",
+                                    all.getFirst().id(),
+                                    all.getFirst().state().words()));
         }
         var source =
                 id.isEmpty()
@@ -90,12 +97,17 @@ public final class BackupChoice {
         var passedOver =
                 ordered.stream()
                         .takeWhile(one -> !one.equals(source.backup()))
-                        .filter(one -> source.archives().values().stream().noneMatch(used -> used.backup().equals(one)))
+                        .filter(one ->
+                                source.archives().values().stream()
+                                        .noneMatch(used -> used.backup().equals(one)))
                         .limit(3)
                         .map(one ->
                                 one.isComplete()
                                         ? Phrase.of("restore.choice.narrower", one.id())
-                                        : Phrase.of("restore.choice.newer", one.id(), one.state().words()));
+                                        : Phrase.of(
+                                                "restore.choice.newer",
+                                                one.id(),
+                                                one.state().words()));
         var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
         return new BackupChoice(source, Stream.concat(future, passedOver).toList(), time);
     }
@@ -119,7 +131,8 @@ public final class BackupChoice {
     }
 
     private static boolean hasEnded(StoredBackup backup) {
-        return backup.state() != StoredBackup.State.PARTIAL && backup.state() != StoredBackup.State.THINNED;
+        return backup.state() != StoredBackup.State.PARTIAL
+                && backup.state() != StoredBackup.State.THINNED;
     }
 
     private static boolean isOf(BackupManifest.Source source, String cluster) {

@@ -6,9 +6,9 @@ import dev.pileus.model.backup.internal.BackupOmission;
 import dev.pileus.model.backup.internal.BackupOmission.Reason;
 import dev.pileus.model.backup.internal.BackupVerifier;
 import dev.pileus.model.backup.internal.StoredBackup;
-import java.util.IdentityHashMap;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds the newest whole archives among the backups of one cluster. Instances and volumes are
-/// identified by their [BackupItem#label]. Methods block: the archives of a damaged backup are read.
+/// identified by their [BackupItem#label]. Methods block: the archives of a damaged backup are
+/// read.
 final class BackupHistory {
     /// The omissions after which a backup may lack anything.
     static final Set<Reason> BLIND = Set.of(Reason.PARTIAL_VIEW, Reason.UNREAD);
@@ -39,7 +40,7 @@ final class BackupHistory {
     private final List<StoredBackup> backups;
     private final Map<String, List<Archive>> byLabel = new LinkedHashMap<>();
     private final Map<String, List<Archive>> volumesByName = new HashMap<>();
-    private final Map<Archive, Boolean> verified = new IdentityHashMap<>();
+    private final IdentityHashMap<Archive, Boolean> verified = new IdentityHashMap<>();
 
     /// Indexes backups that have a manifest, given newest first.
     BackupHistory(List<StoredBackup> backups) {
@@ -107,7 +108,8 @@ final class BackupHistory {
         var attached = new HashMap<String, Archive>();
         for (var instance : instances) {
             chosen.put(instance.item().label(), instance);
-            volumesOf(instance).forEach(one -> attached.merge(one.item().label(), one, this::newer));
+            volumesOf(instance)
+                    .forEach(one -> attached.merge(one.item().label(), one, this::newer));
         }
         chosen.putAll(attached);
         return chosen;
@@ -127,7 +129,8 @@ final class BackupHistory {
                 .filter(this::isWhole)
                 .filter(one ->
                         saved.stream()
-                                .allMatch(disk -> wholeWith(one, archivesOf(disk, one)).isPresent()))
+                                .allMatch(
+                                        disk -> wholeWith(one, archivesOf(disk, one)).isPresent()))
                 .findFirst()
                 .orElse(newest);
     }
@@ -147,10 +150,12 @@ final class BackupHistory {
         var named =
                 volumesByName.getOrDefault(disk.volume(), List.of()).stream()
                         .filter(one -> one.item().pool().equals(disk.pool()))
-                        .filter(one -> List.of("", user.item().member()).contains(one.item().member()))
+                        .filter(one ->
+                                List.of("", user.item().member()).contains(one.item().member()))
                         .toList();
         var own = user.item().project();
-        var home = named.stream().anyMatch(one -> one.item().project().equals(own)) ? own : "default";
+        var home =
+                named.stream().anyMatch(one -> one.item().project().equals(own)) ? own : "default";
         return named.stream().filter(one -> one.item().project().equals(home)).toList();
     }
 
@@ -165,7 +170,9 @@ final class BackupHistory {
     private boolean isIntact(Archive archive) {
         return archive.backup().state() != StoredBackup.State.DAMAGED
                 || verified.computeIfAbsent(
-archive,
-                        _ -> BackupVerifier.verify(archive.backup(), archive.item(), _ -> {}).isEmpty());
+                        archive,
+                        _ ->
+                                BackupVerifier.verify(archive.backup(), archive.item(), _ -> {})
+                                        .isEmpty());
     }
 }

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 /// The changes that the keys and devices of an instance, snapshot or profile need on a target.
 ///
 /// @param pools the new names by the old ones, as in `networks`
-/// @param volumes the new names of attached volumes, by the old `POOL/NAME`; an empty name turns the device off
+/// @param volumes the new names of attached volumes, by the old `POOL/NAME`; an empty name turns
+///   the device off
 /// @param added devices that an instance gets unless it has one of that name
 /// @param identity a new UUID, with which the generated MAC addresses are dropped; empty to keep
 ///   both

@@ -70,24 +70,34 @@ public record ImportLimits(Product product, StoragePool pool) {
         boolean counts =
                 pool.driver().equals("zfs")
                         && content.snapshots() > 0
-                        && !Flags.isOn(keys.getOrDefault("zfs.use_refquota", setting("volume.zfs.use_refquota")));
+                        && !Flags.isOn(
+                                keys.getOrDefault(
+                                        "zfs.use_refquota", setting("volume.zfs.use_refquota")));
         return Optional.of(Remark.caution("restore.check.quota", title, size, pool.name()))
-                .filter(_ -> counts && content.most() > Sizes.parseBytes(size).orElse(Long.MAX_VALUE));
+                .filter(_ ->
+                        counts && content.most() > Sizes.parseBytes(size).orElse(Long.MAX_VALUE));
     }
 
     /// LXD unpacks a container into a volume of the default size, and resizes it afterwards.
     private Optional<Remark> volumeSize(String title, Content content) {
         var size = setting("volume.size").isEmpty() ? LXD_VOLUME_SIZE : setting("volume.size");
         long limit = Sizes.parseBytes(size).orElse(Long.MAX_VALUE);
-        if (product != Product.LXD || !BLOCK_DRIVERS.contains(pool.driver()) || content.most() <= limit) {
+        if (product != Product.LXD
+                || !BLOCK_DRIVERS.contains(pool.driver())
+                || content.most() <= limit) {
             return Optional.empty();
         }
         // The largest of its snapshots and itself is at least their average.
         long largest = content.least() / (content.snapshots() + 1);
         return Optional.of(
                 largest > limit
-                        ? Remark.danger("restore.check.volumeSize", size, pool.name(), new Phrase.Bytes(largest))
-                        : Remark.caution("restore.check.volumeSizeTight", title, size, pool.name()));
+                        ? Remark.danger(
+                                "restore.check.volumeSize",
+                                size,
+                                pool.name(),
+                                new Phrase.Bytes(largest))
+                        : Remark.caution(
+                                "restore.check.volumeSizeTight", title, size, pool.name()));
     }
 
     private String setting(String key) {

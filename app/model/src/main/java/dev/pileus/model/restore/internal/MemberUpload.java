@@ -88,11 +88,15 @@ public enum MemberUpload {
 
     private static ServerClient open(
             ServerApi server, String member, @Nullable ClientIdentity identity) {
-        var cluster = Fingerprint.parse(server.server().get().environment().certificateFingerprint());
+        var cluster =
+                Fingerprint.parse(server.server().get().environment().certificateFingerprint());
         var address = Endpoint.parse(server.members().get(member).value().url());
         return ServerClient.open(
                 new ClientSettings(
-                        List.of(address), new ServerTrust.Pinned(cluster), identity, Timeouts.DEFAULT),
+                        List.of(address),
+                        new ServerTrust.Pinned(cluster),
+                        identity,
+                        Timeouts.DEFAULT),
                 server.route());
     }
 }

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Puts a restore together from several backups: all that existed when they last saw the
-/// selection, each from its newest whole archive. Used once; blocks.
+/// Puts a restore together from several backups: all that existed when they last saw the selection,
+/// each from its newest whole archive. Used once; blocks.
 final class NewestArchives {
     private final RestoreSelection selection;
     private final BackupHistory history;
@@ -35,7 +35,8 @@ final class NewestArchives {
     ///
     /// @param backups newest first, followed by `misdated`; at least one
     /// @param misdated those of unknown age
-    NewestArchives(List<StoredBackup> backups, List<StoredBackup> misdated, RestoreSelection selection) {
+    NewestArchives(
+            List<StoredBackup> backups, List<StoredBackup> misdated, RestoreSelection selection) {
         this.selection = selection;
         this.misdated = misdated;
         history = new BackupHistory(backups);
@@ -51,6 +52,9 @@ final class NewestArchives {
         wanted.forEach((label, lack) -> {
             if (!chosen.containsKey(label)) {
                 omissions.add(lack);
+                if (!history.archives(label).isEmpty()) {
+                    remarks.add(Remark.caution("restore.choice.damaged", label));
+                }
             }
         });
         for (var backup : witnesses.subList(0, witnesses.indexOf(base) + 1)) {
@@ -61,7 +65,9 @@ final class NewestArchives {
                 if (backup.equals(base) && !wasReachedEarlier(one)) {
                     omissions.add(one);
                 } else if (one.reason().isFault() && !selection.isSingle()) {
-                    remarks.add(Remark.caution("restore.choice.blind", backup.id(), one.remark().headline()));
+                    remarks.add(
+                            Remark.caution(
+                                    "restore.choice.blind", backup.id(), one.remark().headline()));
                 }
             }
         }
@@ -70,10 +76,12 @@ final class NewestArchives {
     }
 
     private boolean knowsSelection(StoredBackup backup) {
-        return selection.equals(RestoreSelection.EVERYTHING) || selected(backup).findAny().isPresent();
+        return selection.equals(RestoreSelection.EVERYTHING)
+                || selected(backup).findAny().isPresent();
     }
 
-    /// Returns the selected instances and volumes that a backup has seen, each as if it were missing.
+    /// Returns the selected instances and volumes that a backup has seen, each as if it were
+    /// missing.
     private Stream<BackupOmission> selected(StoredBackup backup) {
         return Stream.concat(
                 manifest(backup).omissions().stream()
@@ -90,13 +98,17 @@ final class NewestArchives {
                 .filter(one -> !wanted.containsKey(one.subject()))
                 .filter(one ->
                         isOnlyMisdated(one.subject())
-                                || newer.stream().noneMatch(later -> BackupHistory.showsDeleted(later, one.subject())))
+                                || newer.stream()
+                                        .noneMatch(later ->
+                                                BackupHistory.showsDeleted(later, one.subject())))
                 .forEach(one -> wanted.put(one.subject(), one));
     }
 
     /// Such a backup may be the last one, so no other shows that its content was deleted.
     private boolean isOnlyMisdated(String label) {
-        return history.archives(label).stream().limit(1).anyMatch(one -> misdated.contains(one.backup()));
+        return history.archives(label).stream()
+                .limit(1)
+                .anyMatch(one -> misdated.contains(one.backup()));
     }
 
     /// Returns the backup whose definitions count.
@@ -136,12 +148,20 @@ final class NewestArchives {
         history.newest(label)
                 .filter(newest -> !newest.isWith(archive))
                 .ifPresent(newest ->
-                        remarks.add(Remark.caution("restore.choice.together", label, archive.backup().id(), newest.backup().id())));
+                        remarks.add(
+                                Remark.caution(
+                                        "restore.choice.together",
+                                        label,
+                                        archive.backup().id(),
+                                        newest.backup().id())));
         if (archive.item().kind() == BackupItem.Kind.INSTANCE) {
             history.volumesOf(archive)
                     .map(one -> chosen.getOrDefault(one.item().label(), one))
                     .filter(one -> !one.isWith(archive))
-                    .forEach(one -> remarks.add(Remark.caution("restore.choice.apart", label, one.item().label())));
+                    .forEach(one ->
+                            remarks.add(
+                                    Remark.caution(
+                                            "restore.choice.apart", label, one.item().label())));
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.pileus.model.restore.internal;
 
-import dev.pileus.model.backup.internal.BackupOmission;
-import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.api.Product;
 import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupOmission;
 import dev.pileus.model.backup.internal.Capture;
+import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.restore.internal.BackupHistory.Archive;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -38,7 +38,10 @@ final class RestoreFidelity {
     private final Map<String, List<String>> notes = new LinkedHashMap<>();
 
     RestoreFidelity(
-            RestoreSource source, ClusterImage image, InstantSource time, Function<String, MemberUpload> probe) {
+            RestoreSource source,
+            ClusterImage image,
+            InstantSource time,
+            Function<String, MemberUpload> probe) {
         this.source = source;
         this.image = image;
         this.time = time;
@@ -76,7 +79,8 @@ final class RestoreFidelity {
     }
 
     ArchiveImport.Options options(ImportTarget target) {
-        return new ArchiveImport.Options(time, Optional.of(ways.computeIfAbsent(target.member(), probe)), false);
+        return new ArchiveImport.Options(
+                time, Optional.of(ways.computeIfAbsent(target.member(), probe)), false);
     }
 
     /// Records an archive that an earlier run has restored.
@@ -94,7 +98,8 @@ final class RestoreFidelity {
         }
         snapshots.stream()
                 .flatMap(one -> one.expired().stream())
-                .forEach(snapshot -> name(cautions, "restore.differs.expired", title + "/" + snapshot));
+                .forEach(snapshot ->
+                        name(cautions, "restore.differs.expired", title + "/" + snapshot));
         if (item.kind() == BackupItem.Kind.INSTANCE) {
             addInstance(item, target, snapshots.orElse(ArchiveSnapshots.NONE));
         } else if (item.file().endsWith(".iso")) {
@@ -115,7 +120,8 @@ final class RestoreFidelity {
         if (RestoreScope.instance(item).isVirtualMachine()) {
             return;
         }
-        if (way == MemberUpload.MOVE && TargetCheck.isPerMember(image, image.definitions(), target.pool())) {
+        if (way == MemberUpload.MOVE
+                && TargetCheck.isPerMember(image, image.definitions(), target.pool())) {
             name(cautions, "restore.differs.moved", title);
         }
         var exporter = BackupHistory.manifest(backup(item)).cluster().product();
@@ -133,12 +139,18 @@ final class RestoreFidelity {
 
     /// Returns the notes, which only the plan shows.
     Stream<Remark> notes() {
-        return notes.entrySet().stream().map(one -> Remark.neutral(one.getKey(), RestoreDraft.some(one.getValue())));
+        return notes.entrySet().stream()
+                .map(one -> Remark.neutral(one.getKey(), RestoreDraft.some(one.getValue())));
     }
 
     /// Returns the cautions, which the result repeats.
     BackupRestorePlan.Findings findings() {
-        var doubtful = items.stream().map(source::archive).filter(Archive::mayLackFiles).map(one -> one.item().label()).toList();
+        var doubtful =
+                items.stream()
+                        .map(source::archive)
+                        .filter(Archive::mayLackFiles)
+                        .map(one -> one.item().label())
+                        .toList();
         var all = new ArrayList<Remark>();
         if (!doubtful.isEmpty()) {
             all.add(Remark.caution("restore.differs.doubtful", RestoreDraft.some(doubtful)));
@@ -157,7 +169,11 @@ final class RestoreFidelity {
     private List<Remark> origins() {
         var byBackup =
                 items.stream()
-                        .collect(Collectors.groupingBy(item -> backup(item).id(), LinkedHashMap::new, Collectors.toList()));
+                        .collect(
+                                Collectors.groupingBy(
+                                        item -> backup(item).id(),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
         return byBackup.values().stream()
                 .map(alike -> {
                     var backup = backup(alike.getFirst());

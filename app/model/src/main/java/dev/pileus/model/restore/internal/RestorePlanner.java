@@ -1,7 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import java.util.function.Function;
-import java.time.InstantSource;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupDefinitions;
@@ -22,11 +20,13 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Plans restores into one cluster, as it was when it was read. [#read] and [#request] block.
@@ -49,7 +49,11 @@ public final class RestorePlanner {
     private final Function<String, MemberUpload> ways;
 
     RestorePlanner(
-            BackupChoice choice, BackupDefinitions saved, TargetSurvey target, String remote, Function<String, MemberUpload> ways) {
+            BackupChoice choice,
+            BackupDefinitions saved,
+            TargetSurvey target,
+            String remote,
+            Function<String, MemberUpload> ways) {
         this.choice = choice;
         backup = choice.backup();
         this.saved = saved;
@@ -60,8 +64,17 @@ public final class RestorePlanner {
 
     /// Works as [#read(BackupChoice, ServerApi, ClusterImage, Path, String)], for one backup.
     public static RestorePlanner read(
-            StoredBackup backup, ServerApi server, ClusterImage image, Path configuration, String remote) {
-        return read(BackupChoice.of(backup, InstantSource.system()), server, image, configuration, remote);
+            StoredBackup backup,
+            ServerApi server,
+            ClusterImage image,
+            Path configuration,
+            String remote) {
+        return read(
+                BackupChoice.of(backup, InstantSource.system()),
+                server,
+                image,
+                configuration,
+                remote);
     }
 
     /// Reads the backup's definitions, and what the image lacks of the target.
@@ -168,10 +181,11 @@ public final class RestorePlanner {
                         ? List.of(image.server().environment().serverName())
                         : image.memberNames();
         return draft.plan(
-                backup,
-                Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
-                request.selection(),
-                target.journal()).with(fidelity.findings());
+                        backup,
+                        Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
+                        request.selection(),
+                        target.journal())
+                .with(fidelity.findings());
     }
 
     private RestoreScope scope(RestoreSelection selection) {

@@ -1,7 +1,7 @@
 package dev.pileus.model.restore.internal;
 
-import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupScope;
 import java.util.Optional;
 
 /// What to restore from a backup. An empty component matches any value.

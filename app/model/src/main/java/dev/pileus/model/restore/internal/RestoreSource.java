@@ -1,8 +1,6 @@
 package dev.pileus.model.restore.internal;
 
 import dev.pileus.model.backup.internal.BackupDefinitions;
-import java.util.Objects;
-import java.util.HashSet;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupOmission;
@@ -13,9 +11,11 @@ import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,11 +88,23 @@ record RestoreSource(
         }
         return new BackupDefinitions(
                 merged(own.projects(), needs, RestoreScope::projects, one -> one.name()),
-                merged(own.profiles(), needs, RestoreScope::profiles, one -> List.of(one.project(), one.name())),
-                merged(own.networks(), needs, RestoreScope::networks, one -> List.of(one.definition().project(), one.definition().name())),
+                merged(
+                        own.profiles(),
+                        needs,
+                        RestoreScope::profiles,
+                        one -> List.of(one.project(), one.name())),
+                merged(
+                        own.networks(),
+                        needs,
+                        RestoreScope::networks,
+                        one -> List.of(one.definition().project(), one.definition().name())),
                 merged(own.pools(), needs, RestoreScope::pools, one -> one.definition().name()),
                 merged(own.groups(), needs, RestoreScope::groups, one -> one.name()),
-                merged(own.resources(), needs, RestoreScope::resources, one -> List.of(one.collection(), one.project(), one.entry().path("name"))));
+                merged(
+                        own.resources(),
+                        needs,
+                        RestoreScope::resources,
+                        one -> List.of(one.collection(), one.project(), one.entry().path("name"))));
     }
 
     private static <T> List<T> merged(

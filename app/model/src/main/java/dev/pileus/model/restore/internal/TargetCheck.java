@@ -1,6 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import dev.pileus.model.restore.internal.ImportLimits.Content;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.Project;
@@ -13,6 +12,7 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.instances.internal.InstanceNameRule;
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.plan.internal.ProcessorArchitectures;
+import dev.pileus.model.restore.internal.ImportLimits.Content;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -129,7 +129,11 @@ public final class TargetCheck {
 
     /// Checks an instance that arrives as an archive of `bytes`.
     public List<Remark> add(
-            Instance source, ImportTarget target, ConfigRewrite rewrite, long bytes, Content content) {
+            Instance source,
+            ImportTarget target,
+            ConfigRewrite rewrite,
+            long bytes,
+            Content content) {
         var found = new ArrayList<Remark>();
         var instance = ExpandedInstance.of(source, target, rewrite, definitions);
         InstanceNameRule.problem(image, target.project(), target.name())
@@ -139,7 +143,14 @@ public final class TargetCheck {
                 .ifPresent(found::add);
         var need = need(target, source.isVirtualMachine(), bytes, content);
         checkPlace(target, need, found);
-        limits(target).ifPresent(pool -> found.addAll(pool.ofInstance(target.key().title(), source.isVirtualMachine(), instance.devices(), content)));
+        limits(target)
+                .ifPresent(pool ->
+                        found.addAll(
+                                pool.ofInstance(
+                                        target.key().title(),
+                                        source.isVirtualMachine(),
+                                        instance.devices(),
+                                        content)));
         checkHost(source, target.member(), found);
         var home = definitions.home(target.project(), ProjectFeatures.PROFILES);
         source.profiles().stream()
@@ -177,7 +188,8 @@ public final class TargetCheck {
     }
 
     /// Checks a custom volume that arrives as an archive of `bytes`.
-    public List<Remark> addVolume(StorageVolume source, ImportTarget target, long bytes, Content content) {
+    public List<Remark> addVolume(
+            StorageVolume source, ImportTarget target, long bytes, Content content) {
         var found = new ArrayList<Remark>();
         var volume = volume(target.pool(), target.name(), target);
         if (volumes.contains(volume)) {
@@ -189,7 +201,10 @@ public final class TargetCheck {
         Right.CREATE.refusal(volume, image).ifPresent(found::add);
         var need = need(target, !source.hasFiles(), bytes, content);
         checkPlace(target, need, found);
-        limits(target).filter(_ -> source.hasFiles()).flatMap(pool -> pool.quota(target.key().title(), source.config(), content)).ifPresent(found::add);
+        limits(target)
+                .filter(_ -> source.hasFiles())
+                .flatMap(pool -> pool.quota(target.key().title(), source.config(), content))
+                .ifPresent(found::add);
         if (found.stream().noneMatch(TargetCheck::isObstacle)) {
             volumes.add(volume);
             reserved.merge(place(target.pool(), target.member()), need, Need::plus);
@@ -202,7 +217,9 @@ public final class TargetCheck {
     }
 
     private Optional<ImportLimits> limits(ImportTarget target) {
-        return definitions.pool(target.pool()).map(pool -> new ImportLimits(image.server().product(), pool));
+        return definitions
+                .pool(target.pool())
+                .map(pool -> new ImportLimits(image.server().product(), pool));
     }
 
     private Need need(ImportTarget target, boolean isBlock, long bytes, Content content) {
@@ -303,8 +320,7 @@ public final class TargetCheck {
                         .isEmpty()) {
             return Optional.of(Remark.danger("restore.check.network", network));
         }
-        if (device.needsVolume()
-                && !hasVolume(device.pool(), device.volume(), target)) {
+        if (device.needsVolume() && !hasVolume(device.pool(), device.volume(), target)) {
             return Optional.of(
                     Remark.danger(
                             "restore.check.volume",

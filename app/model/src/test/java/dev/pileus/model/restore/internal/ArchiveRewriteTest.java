@@ -3,7 +3,7 @@ package dev.pileus.model.restore.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Instant;
+import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.base.internal.tar.TarReader;
@@ -13,8 +13,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -85,9 +87,37 @@ class ArchiveRewriteTest {
         assertThatThrownBy(() -> upload("old")).isInstanceOf(EOFException.class);
     }
 
+    @Test
+    void clearsOnlyPastExpiryDatesAndTheMarksOfABackup() {
+        var index =
+                """
+                config:
+                  container:
+                    config: {user.pileus.pause.v1: x, user.pileus.copy-of: y}
+                  snapshots:
+                  - {name: old, expires_at: 2026-01-01T09:00:00+09:00, config: {user.pileus.pause.v1: x}}
+                  - {name: young, expires_at: 2026-01-03T00:00:00Z, stateful: true}
+                  - {name: never, expires_at: 0001-01-01T00:00:00Z}
+                  dependent_volumes:
+                  - volume_snapshots:
+                    - {name: data/nested, expires_at: 2026-01-01T00:00:00.5Z}
+                    - {name: unset, expires_at: null}
+                """;
+        var now = Instant.parse("2026-01-02T00:00:00Z");
+
+        assertThat(ArchiveSnapshots.of(YamlReader.read(index), now))
+                .isEqualTo(new ArchiveSnapshots(0, List.of("old", "nested"), true, true));
+        assertThat(new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now).edit(index))
+                .contains("2026-01-03T00:00:00Z", "copy-of")
+                .doesNotContain("2026-01-01", "pause");
+    }
+
     private byte[] upload(String network) throws IOException {
         var upload = new ByteArrayOutputStream();
-        new ArchiveRewrite(ConfigRewrite.NONE.withNetworks(Map.of(network, "new")), Set.of(), Instant.EPOCH)
+        new ArchiveRewrite(
+                        ConfigRewrite.NONE.withNetworks(Map.of(network, "new")),
+                        Set.of(),
+                        Instant.EPOCH)
                 .writer(archive, _ -> {})
                 .writeTo(upload);
         return upload.toByteArray();

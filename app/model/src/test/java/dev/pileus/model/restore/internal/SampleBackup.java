@@ -1,6 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import java.time.InstantSource;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
@@ -8,8 +7,10 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.backup.internal.BackupDefinitions;
 import dev.pileus.model.backup.internal.BackupDefinitions.PerMember;
+import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupOmission;
@@ -18,8 +19,11 @@ import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -118,6 +122,23 @@ final class SampleBackup {
         return this;
     }
 
+    /// Writes the backup with archives of one byte.
+    Path write(Path directory) throws IOException {
+        Files.createDirectory(directory);
+        var content = new byte[] {'x'};
+        for (int i = 0; i < items.size(); i++) {
+            Files.write(directory.resolve(items.get(i).file()), content);
+            ObjectNode json = Json.mapper().valueToTree(items.get(i));
+            items.set(
+                    i,
+                    Json.mapper()
+                            .treeToValue(
+                                    json.put("sha256", Sha256.hex(content)), BackupItem.class));
+        }
+        BackupFolder.describe(directory, manifest(), definitions());
+        return directory;
+    }
+
     BackupManifest manifest() {
         return new BackupManifest(
                 1,
@@ -143,10 +164,18 @@ final class SampleBackup {
                         StoredBackup.State.COMPLETE,
                         Optional.of(manifest()),
                         List.of());
-        return plan(BackupChoice.of(backup, InstantSource.fixed(Instant.EPOCH)), image, selection, mapping);
+        return plan(
+                BackupChoice.of(backup, InstantSource.fixed(Instant.EPOCH)),
+                image,
+                selection,
+                mapping);
     }
 
-    BackupRestorePlan plan(BackupChoice choice, ClusterImage image, RestoreSelection selection, RestoreMapping mapping) {
+    BackupRestorePlan plan(
+            BackupChoice choice,
+            ClusterImage image,
+            RestoreSelection selection,
+            RestoreMapping mapping) {
         var survey =
                 new TargetSurvey(
                         image,
