@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -43,7 +42,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
             description = "the folder of the backups, or of one backup")
     Path from = Path.of("");
 
-    @Option(names = "--backup", paramLabel = "ID", description = "default: the newest complete one")
+    @Option(names = "--backup", paramLabel = "ID", description = "default: the newest whole archive of each")
     String id = "";
 
     @Option(
@@ -114,11 +113,11 @@ final class BackupRestoreCommand extends ConsoleCommand {
                         new RestoreMapping(pools, networks, members),
                         name.orElse(""),
                         start);
-        var choice = BackupChoice.of(from, id, source, request.selection());
+        var choice = BackupChoice.of(from, id, source, request.selection(), invocation.clock());
         choice.notices().forEach(invocation::warn);
         try (var cluster = connect.open(invocation)) {
             var messages = invocation.messages();
-            var plan = plan(choice.backup(), request, cluster, invocation);
+            var plan = plan(choice, request, cluster, invocation);
             var sheet = plan.sheet(messages);
             PlanText.lines(sheet, messages).forEach(invocation::println);
             invocation.println("");
@@ -131,7 +130,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
             }
             var consent = options.obtain(plan, cluster, invocation);
             if (options.asks(plan, cluster)) {
-                var again = plan(choice.backup(), request, cluster, invocation);
+                var again = plan(choice, request, cluster, invocation);
                 if (!RestorePlanner.haveSameSteps(plan, again)) {
                     throw new CommandFailure(Phrase.of("restore.outdated"), ApplyCommand.OUTDATED);
                 }
@@ -144,7 +143,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
     }
 
     private PlannedChange plan(
-            StoredBackup backup,
+            BackupChoice choice,
             RestoreRequest request,
             ConnectedCluster cluster,
             Invocation invocation)
@@ -152,10 +151,10 @@ final class BackupRestoreCommand extends ConsoleCommand {
         var image = ClusterReading.fresh(cluster, invocation);
         var server = cluster.connection().api();
         var now = invocation.clock().instant();
-        return RestorePlanner.read(backup, server, image, invocation.directory(), cluster.remote())
+        return RestorePlanner.read(choice, server, image, invocation.directory(), cluster.remote())
                 .request(
                         settings
-                                ? request.with(SettingsRestore.read(backup, server, image, now))
+                                ? request.with(SettingsRestore.read(choice.backup(), server, image, now))
                                 : request)
                 .plan(image, PlanningContext.of(cluster.remote()));
     }

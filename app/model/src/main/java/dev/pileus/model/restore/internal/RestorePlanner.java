@@ -172,6 +172,7 @@ public final class RestorePlanner {
                             rewrite,
                             draft)
                     .addAll();
+            request.settings().ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
             addDoubts(scope, request.selection(), draft);
             fidelity.notes().forEach(draft::add);
         }

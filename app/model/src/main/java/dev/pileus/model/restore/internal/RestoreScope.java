@@ -236,6 +236,7 @@ final class RestoreScope {
                 .filter(one ->
                         switch (one.reason()) {
                             case UNREACHABLE, PARTIAL_VIEW, UNREAD -> !selection.isSingle();
+                            case SETTINGS_HIDDEN -> true;
                             default -> selection.covers(one.subject().replaceFirst("/.*", ""));
                         })
                 .toList();
