@@ -42,7 +42,10 @@ final class BackupRestoreCommand extends ConsoleCommand {
             description = "the folder of the backups, or of one backup")
     Path from = Path.of("");
 
-    @Option(names = "--backup", paramLabel = "ID", description = "default: the newest whole archive of each")
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description = "default: the newest whole archive of each")
     String id = "";
 
     @Option(
@@ -154,7 +157,8 @@ final class BackupRestoreCommand extends ConsoleCommand {
         return RestorePlanner.read(choice, server, image, invocation.directory(), cluster.remote())
                 .request(
                         settings
-                                ? request.with(SettingsRestore.read(choice.backup(), server, image, now))
+                                ? request.with(
+                                        SettingsRestore.read(choice.backup(), server, image, now))
                                 : request)
                 .plan(image, PlanningContext.of(cluster.remote()));
     }

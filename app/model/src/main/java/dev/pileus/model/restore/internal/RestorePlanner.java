@@ -172,7 +172,8 @@ public final class RestorePlanner {
                             rewrite,
                             draft)
                     .addAll();
-            request.settings().ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
+            request.settings()
+                    .ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
             addDoubts(scope, request.selection(), draft);
             fidelity.notes().forEach(draft::add);
         }
