@@ -58,11 +58,12 @@ class TestScriptsTest {
     }
 
     @Test
-    void findsTheSlowWindowTestsThatEveryPartRuns() {
+    void findsTheSlowTestsThatEveryPartRuns() {
         var script = "root=$0; . \"$root/.ci/tests\"; slow_classes";
 
         assertThat(Command.of("bash", "-c", script, ROOT.toString()).output().lines())
                 .contains("dev/pileus/desktop/CutTextsIT.java")
+                .contains("dev/pileus/cli/cluster/LatestReleaseIT.java")
                 .doesNotContain("dev/pileus/desktop/MaintenanceIT.java");
     }
 

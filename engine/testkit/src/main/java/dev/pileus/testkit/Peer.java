@@ -201,7 +201,7 @@ enum Peer {
             return Stream.iterate(Path.of("").toAbsolutePath(), at -> at != null, Path::getParent)
                     .map(at -> at.resolve("pileus"))
                     .filter(Files::isRegularFile)
-                    .filter(PileusScript::hasEngine)
+                    .filter(door -> hasEngine(door, BUILD))
                     .findFirst();
         }
 
@@ -225,8 +225,8 @@ enum Peer {
                     root.toString());
         }
 
-        private static boolean hasEngine(Path door) {
-            var folder = door.resolveSibling("engine/server/" + BUILD + "/app");
+        static boolean hasEngine(Path door, String build) {
+            var folder = door.resolveSibling("engine/server/" + build + "/app");
             if (!Files.isDirectory(folder)) {
                 return false;
             }

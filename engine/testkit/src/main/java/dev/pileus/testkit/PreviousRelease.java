@@ -1,5 +1,6 @@
 package dev.pileus.testkit;
 
+import dev.pileus.testkit.Peer.PileusScript;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -15,7 +16,7 @@ import java.util.Optional;
 enum PreviousRelease {
     /// The last release with an older database schema.
     OLDER_SCHEMA("88053788"),
-    LATEST("fde26e25");
+    LATEST("92f43582");
 
     /// The build directory of each module under the Maven profile `unchecked`, with which the
     /// previous release is built.
@@ -47,6 +48,7 @@ enum PreviousRelease {
     synchronized Path launcher() {
         var folder = cache().resolve("release-" + commit);
         var complete = folder.resolve("complete");
+        var launcher = folder.resolve("pileus");
         try {
             Files.createDirectories(cache());
             try (var lock =
@@ -55,7 +57,7 @@ enum PreviousRelease {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE)) {
                 lock.lock();
-                if (!Files.exists(complete)) {
+                if (!Files.exists(complete) || !PileusScript.hasEngine(launcher, BUILD)) {
                     export(folder);
                     build(folder);
                     Files.createFile(complete);
@@ -64,7 +66,7 @@ enum PreviousRelease {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot build the previous release in " + folder, e);
         }
-        return folder.resolve("pileus");
+        return launcher;
     }
 
     private static Path cache() {
@@ -85,7 +87,7 @@ enum PreviousRelease {
         Files.delete(archive);
     }
 
-    private static void build(Path folder) throws IOException {
+    private void build(Path folder) throws IOException {
         var environment = new HashMap<>(System.getenv());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("MAVEN_BASEDIR", folder.toString());
@@ -98,6 +100,7 @@ enum PreviousRelease {
                                 "-q",
                                 "-f",
                                 folder.resolve("pom.xml").toString(),
+                                "-Dpileus.build=" + commit,
                                 "-Punchecked",
                                 "-pl",
                                 "engine/server",

@@ -19,7 +19,9 @@ public @interface RealPreviousRelease {
     final class PreviousReleaseExtension implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return PeerExtension.verdict(PreviousRelease.OLDER_SCHEMA.missing(), false);
+            return PeerExtension.verdict(
+                    PreviousRelease.LATEST.missing().or(PreviousRelease.OLDER_SCHEMA::missing),
+                    false);
         }
     }
 }

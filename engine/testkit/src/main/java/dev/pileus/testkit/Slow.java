@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /// Takes a unit test, or a window test without a cluster, out of the default run. Every part runs
-/// it, and so CI always does.
+/// it, and so CI always does. The same holds for a test with a cluster.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(Tiers.SLOW)
