@@ -102,7 +102,7 @@ class RequestMappingTest {
         }
     }
 
-    private static void collect(String path, Type type, Set<String> names) {
+    static void collect(String path, Type type, Set<String> names) {
         var raw = RequestMapping.raw(type);
         if (type instanceof ParameterizedType generic) {
             collect(path, List.of(generic.getActualTypeArguments()).getLast(), names);

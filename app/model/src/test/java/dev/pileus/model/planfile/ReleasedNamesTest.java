@@ -1,0 +1,43 @@
+package dev.pileus.model.planfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.request.internal.InternalRequest;
+import dev.pileus.model.resource.internal.ResourceKinds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/// Compares the names in plan files of format 2 with those that a release listed with [#main]. They
+/// derive from the names of internal records, which no other guard pins.
+class ReleasedNamesTest {
+    static void main(String[] arguments) throws IOException {
+        Files.write(Path.of(arguments[0], "plan-names.txt"), names());
+    }
+
+    @Test
+    void keepsTheNamesOfRequestsKindsAndTheirComponents() throws IOException {
+        assertThat(names())
+                .containsAll(
+                        Files.readAllLines(
+                                ReleasedPlans.INPUTS.resolve("92f43582/plan-names.txt")));
+    }
+
+    private static Set<String> names() {
+        var names = new TreeSet<String>();
+        RequestMapping.cases(InternalRequest.class)
+                .forEach(type ->
+                        RequestMappingTest.collect(
+                                RequestMapping.typeName(InternalRequest.class, type), type, names));
+        for (var kind : ResourceKinds.COLLECTIONS) {
+            var descriptor = kind.descriptor();
+            RequestMappingTest.collect(descriptor.id() + " subject", descriptor.subject(), names);
+            RequestMappingTest.collect(descriptor.id() + " content", descriptor.writable(), names);
+        }
+        names.removeIf(name -> name.startsWith("sample"));
+        return names;
+    }
+}
