@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
             BackupRunCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
+            BackupTestCommand.class,
             BackupRestoreCommand.class,
             BackupPruneCommand.class,
             BackupScheduleCommand.class,

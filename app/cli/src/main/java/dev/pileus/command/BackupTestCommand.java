@@ -1,0 +1,161 @@
+package dev.pileus.command;
+
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.proof.internal.ProofPlan;
+import dev.pileus.model.proof.internal.ProofRequest;
+import dev.pileus.model.restore.internal.BackupChoice;
+import dev.pileus.model.restore.internal.RestoreSelection;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pileus backup test`: proves a backup. Asks nothing, since it changes only what it creates.
+@Command(
+        name = "test",
+        description = {
+            "Restores each instance of a backup into a scratch project without networks or host devices, starts it, runs its check, and deletes it again.",
+            "Exits with 0 if all are proven, 1 if one is not, and 4 if the test is refused."
+        })
+final class BackupTestCommand extends ConsoleCommand {
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "DIR",
+            description = "the folder of the backups, or of one backup")
+    Path from = Path.of("");
+
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description = "default: the newest, even if it is incomplete")
+    Optional<String> id = Optional.empty();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "whose backups to use, if DIR has those of several clusters")
+    String source = "";
+
+    @Option(
+            names = "--project",
+            paramLabel = "PROJECT",
+            description = "only this project; may be repeated")
+    List<String> projects = new ArrayList<>();
+
+    @Option(
+            names = "--command",
+            paramLabel = "COMMAND",
+            description =
+                    "a shell command that must succeed in each instance; default: its user.pileus.backup.test")
+    Optional<String> command = Optional.empty();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "the time limit of the command; default: 300")
+    long seconds = ProofRequest.LIMIT.toSeconds();
+
+    @Option(names = "--pool", paramLabel = "POOL", description = "restore into this pool")
+    Optional<String> pool = Optional.empty();
+
+    @Option(names = "--member", paramLabel = "MEMBER", description = "restore on this member")
+    Optional<String> member = Optional.empty();
+
+    @Option(
+            names = "--privileged",
+            description = "keep privileged containers privileged; they can then reach the host")
+    boolean privileged;
+
+    @Option(names = "--dry-run", description = "only print the plan")
+    boolean dryRun;
+
+    @Parameters(paramLabel = "NAME", description = "only these instances")
+    List<String> names = new ArrayList<>();
+
+    @Override
+    protected int run(Invocation invocation) throws InterruptedException {
+        // An unset shell variable must not turn a check into a mere start.
+        if (Stream.of(id, command, pool, member)
+                .flatMap(Optional::stream)
+                .anyMatch(String::isBlank)) {
+            throw new CommandFailure(Phrase.of("proof.usage.empty"), CommandFailure.USAGE);
+        }
+        if (seconds < 1 || seconds > Duration.ofDays(1).toSeconds()) {
+            throw new CommandFailure(Phrase.of("proof.usage.timeout"), CommandFailure.USAGE);
+        }
+        var request =
+                new ProofRequest(
+                        new BackupScope(projects, names),
+                        command.orElse(""),
+                        Duration.ofSeconds(seconds),
+                        pool.orElse(""),
+                        member.orElse(""),
+                        privileged);
+        var backup =
+                BackupChoice.of(from, id.orElse("latest"), source, RestoreSelection.EVERYTHING)
+                        .backup();
+        try (var cluster = connect.open(invocation)) {
+            if (!dryRun) {
+                return test(invocation, cluster, backup, request);
+            }
+            var plan = review(invocation, cluster, backup, request);
+            invocation.println(Phrase.of("proof.dryRun"));
+            return plan.leavesOut() ? CommandFailure.FAILED : 0;
+        }
+    }
+
+    /// Prints the plan of a test, runs it, and returns the exit status.
+    static int test(
+            Invocation invocation,
+            ConnectedCluster cluster,
+            StoredBackup backup,
+            ProofRequest request)
+            throws InterruptedException {
+        var plan = review(invocation, cluster, backup, request);
+        var outcome =
+                new TerminalRun(invocation, plan)
+                        .transfer(cluster, Consent.to(plan).onProduction());
+        if (outcome.isDone()) {
+            return 0;
+        }
+        // Repeats the failure on standard error, which is what cron mails.
+        invocation.warn(outcome.remarks().getFirst().sentences());
+        return CommandFailure.FAILED;
+    }
+
+    private static ProofPlan review(
+            Invocation invocation,
+            ConnectedCluster cluster,
+            StoredBackup backup,
+            ProofRequest request)
+            throws InterruptedException {
+        var plan =
+                ProofPlan.prepare(
+                        backup,
+                        request,
+                        cluster.connection().api(),
+                        ClusterReading.fresh(cluster, invocation),
+                        invocation.directory(),
+                        invocation.clock());
+        var messages = invocation.messages();
+        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+        invocation.println("");
+        ApplyCommand.refuse(
+                PlanRunner.of(cluster.connection()).refusals(plan, Consent.to(plan).onProduction()),
+                ApplyCommand.REFUSED);
+        return plan;
+    }
+}

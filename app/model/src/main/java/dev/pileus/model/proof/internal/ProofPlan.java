@@ -1,0 +1,213 @@
+package dev.pileus.model.proof.internal;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.backup.internal.BackupItem;
+import dev.pileus.model.backup.internal.BackupOmission;
+import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.restore.internal.KeyTranslation;
+import dev.pileus.model.restore.internal.TargetCheck;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
+/// is left behind.
+public final class ProofPlan implements PlannedChange {
+    private static final int NAMED = 10;
+
+    private final StoredBackup backup;
+    private final ProofRequest request;
+    private final ScratchOwner owner;
+    private final ScratchProject project;
+    private final List<InstanceTrial> trials;
+    private final InstantSource time;
+
+    private ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
+        this.owner = owner;
+        this.time = time;
+        backup = planner.backup();
+        request = planner.request();
+        project = planner.project();
+        trials =
+                backup.items().stream()
+                        .filter(one -> one.kind() == BackupItem.Kind.INSTANCE)
+                        .filter(one -> request.scope().includes(one.project(), one.name()))
+                        .map(planner::plan)
+                        .toList();
+    }
+
+    /// Reads the backup's definitions and what the image lacks, and changes no cluster; blocks.
+    ///
+    /// @param configuration the console's configuration directory
+    /// @throws FailedException if the backup has no usable manifest
+    public static ProofPlan prepare(
+            StoredBackup backup,
+            ProofRequest request,
+            ServerApi server,
+            ClusterImage image,
+            Path configuration,
+            InstantSource time) {
+        var manifest =
+                backup.manifest()
+                        .orElseThrow(() ->
+                                new FailedException(
+                                        backup.problems().stream()
+                                                .findFirst()
+                                                .orElse(Phrase.of("backup.partial"))));
+        var target = image.server().environment();
+        var owner = ScratchOwner.of(configuration, target.certificateFingerprint());
+        var planner =
+                new TrialPlanner(
+                        backup,
+                        backup.definitions().projects(),
+                        request,
+                        owner.newProject(),
+                        image,
+                        TargetCheck.standaloneSpace(server, image),
+                        manifest.cluster().product().equals(target.server())
+                                ? KeyTranslation.NONE
+                                : KeyTranslation.read(server, image));
+        return new ProofPlan(planner, owner, time);
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        return new PlanSheet(
+                messages.text("proof.plan.title", backup.id()),
+                messages.text(
+                        Phrase.of(
+                                "proof.plan.subtitle",
+                                new Phrase.FullMoment(backup.startedAt()),
+                                project.name())),
+                List.of(),
+                List.of(
+                        messages.text("plan.subject"),
+                        messages.text("plan.action"),
+                        "",
+                        messages.text("restore.plan.details"),
+                        ""),
+                trials.stream().map(trial -> row(trial, messages)).toList(),
+                "",
+                "",
+                Stream.concat(obstacles().stream(), cautions().stream()).toList(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("proof.plan.run"), obstacles().isEmpty(), false, ""));
+    }
+
+    private static PlanSheet.Row row(InstanceTrial trial, Messages messages) {
+        var obstacle = trial.obstacle();
+        var action = trial.command().isEmpty() ? "proof.step.start" : "proof.step.check";
+        return new PlanSheet.Row(
+                trial.item().label(),
+                trial.item().label(),
+                messages.text(obstacle.isPresent() ? "proof.step.impossible" : action),
+                "",
+                obstacle.map(messages::text).orElse(trial.command()),
+                "",
+                obstacle.isPresent() ? Tone.DANGER : Tone.OK);
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return trials.isEmpty() ? List.of(Remark.danger("proof.none", backup.id())) : List.of();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var all = new ArrayList<>(gaps());
+        trials.stream()
+                .flatMap(trial -> trial.findings().stream())
+                .filter(one -> one.tone() == Tone.CAUTION)
+                .distinct()
+                .forEach(all::add);
+        note(all, "proof.note.privileged", one -> isPrivileged(one.definition()));
+        note(
+                all,
+                "proof.note.unprivileged",
+                one -> isPrivileged(one.source()) && !request.privileged());
+        note(
+                all,
+                "proof.note.disks",
+                one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
+        note(all, "proof.note.unchecked", one -> one.command().isEmpty());
+        return all;
+    }
+
+    private static boolean isPrivileged(Instance instance) {
+        return Flags.isOn(instance.setting(Isolation.PRIVILEGED));
+    }
+
+    private static long disks(Instance instance) {
+        return instance.expandedDevices().values().stream()
+                .filter(device -> "disk".equals(device.get("type")))
+                .count();
+    }
+
+    private void note(List<Remark> all, String key, Predicate<InstanceTrial> applies) {
+        var names = trials.stream().filter(applies).map(one -> one.item().label()).toList();
+        if (!names.isEmpty()) {
+            all.add(Remark.caution(key, Phrase.firstOf(names, NAMED, ", ")));
+        }
+    }
+
+    /// Returns what was asked for and is not in the backup.
+    private List<Remark> gaps() {
+        var scope = request.scope();
+        var items = trials.stream().map(InstanceTrial::item).toList();
+        var absent =
+                Stream.concat(
+                        scope.names().stream()
+                                .filter(name -> items.stream().noneMatch(one -> one.name().equals(name))),
+                        scope.projects().stream()
+                                .filter(name ->
+                                        items.stream().noneMatch(one -> one.project().equals(name))));
+        var faults =
+                backup.manifest().orElseThrow().omissions().stream()
+                        .filter(one -> one.reason().isFault() && mayConcern(one))
+                        .toList();
+        return Stream.concat(
+                        absent.map(name -> Remark.danger("proof.absent", name)),
+                        BackupOmission.remarks(faults).stream())
+                .toList();
+    }
+
+    /// Returns whether an omission may hide a selected instance. One without a label may hide any.
+    private boolean mayConcern(BackupOmission omission) {
+        var label = omission.subject().split("/", -1);
+        return label.length > 1 && !label[0].isEmpty()
+                ? request.scope().includes(label[0], label[1])
+                : request.scope().names().isEmpty();
+    }
+
+    /// Returns whether the plan already shows that something will not be proven.
+    public boolean leavesOut() {
+        return !gaps().isEmpty() || trials.stream().anyMatch(one -> one.obstacle().isPresent());
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("proof.plan.activity", backup.id()));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        return new ProofRun(permit.server(), progress, backup, project, time)
+                .run(owner, trials, request.limit(), gaps());
+    }
+}
