@@ -1,5 +1,9 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.proof.internal.ProofPlan;
+import dev.pileus.model.backup.internal.BackupSummary;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
@@ -33,6 +37,7 @@ record BackupActions(
         context.offer(global("backups.do.setup", () -> true, this::setUp));
         context.offer(global("backups.do.folder", () -> true, this::chooseFolder));
         context.offer(global("backups.do.restore", () -> true, this::chooseBackup));
+        context.offer(global("backups.do.test", () -> true, () -> browser.current().ifPresentOrElse(this::test, this::chooseBackup)));
         context.offer(global("backups.do.prune", () -> browser.folder().isPresent(), this::prune));
         context.offer(
                 global(
@@ -66,6 +71,12 @@ record BackupActions(
         context.<Plannable>ask(
                 done -> new RestoreWorkflow(context, configuration, backup, item, done),
                 this::propose);
+    }
+
+    void test(BackupSummary backup) {
+        context.<ProofPlan>ask(
+                done -> new ProofWorkflow(context, job, backup, done),
+                (plan, again) -> propose(plan.request(() -> FxThread.run(browser::read)), again));
     }
 
     private Action global(String key, BooleanSupplier applies, Runnable run) {
@@ -132,8 +143,8 @@ record BackupActions(
     }
 
     private void backUp(BackupScope scope) {
-        context.<Plannable>ask(
-                done -> new BackupWorkflow(context, job, suggestedFolder(), scope, done),
+        var consistency = setup().map(one -> one.settings().consistency()).orElse(Consistency.DEFAULT);
+        context.<Plannable>ask(done -> new BackupWorkflow(context, job, suggestedFolder(), scope, consistency, done),
                 this::propose);
     }
 

@@ -1,5 +1,10 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.model.proof.internal.ProofResults;
+import dev.pileus.model.proof.internal.ProofResult;
+import dev.pileus.model.proof.internal.NewestCopy;
+import dev.pileus.model.change.StepPlan.FailedException;
+import java.util.ArrayList;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.backup.internal.BackupDefinitions;
@@ -23,6 +28,7 @@ import javafx.beans.value.ObservableValue;
 /// The folder and the backup that the view shows. Reads them in the background. FX thread only.
 final class BackupBrowser {
     private final ClusterContext context;
+    private final Path configuration;
     private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
     private final Map<Path, List<Phrase>> damage = new ConcurrentHashMap<>();
     private Optional<Path> folder = Optional.empty();
@@ -39,13 +45,17 @@ final class BackupBrowser {
 
         record Unreadable(Phrase reason) implements Shown {}
 
-        record Listed(List<BackupSummary> backups) implements Shown {}
+        /// The content of a folder.
+        ///
+        /// @param unread why the results of its tests are missing
+        record Listed(List<BackupSummary> backups, List<NewestCopy> copies, Optional<Phrase> unread) implements Shown {}
 
         record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
     }
 
-    BackupBrowser(ClusterContext context) {
-        this.context = context;
+    BackupBrowser(ClusterContext context, Path configuration) {
+ this.context = context;
+ this.configuration = configuration;
     }
 
     ObservableValue<Shown> shown() {
@@ -54,6 +64,15 @@ final class BackupBrowser {
 
     Optional<Path> folder() {
         return folder;
+    }
+
+    /// Returns the opened backup, or else the newest of the list that has a manifest.
+    Optional<BackupSummary> current() {
+        return switch (shown.get()) {
+            case Shown.Opened one -> Optional.of(one.summary());
+            case Shown.Listed all -> all.backups().stream().filter(one -> one.scope().isPresent()).findFirst();
+            default -> Optional.empty();
+        };
     }
 
     /// Shows the backups in a folder.
@@ -115,7 +134,27 @@ final class BackupBrowser {
         return wanted.filter(Files::exists)
                 .map(BackupFolder::readOne)
                 .<Shown>map(backup -> new Shown.Opened(backup, summary(backup)))
-                .orElseGet(() -> new Shown.Listed(backups(source).map(this::summary).toList()));
+                .orElseGet(() -> listed(source));
+    }
+
+    private Shown listed(BackupFolder source) {
+        List<ProofResult> results = List.of();
+        Optional<Phrase> unread = Optional.empty();
+        try {
+            var isOne = Files.exists(source.path().resolve(BackupDefinitions.FILE));
+            results = ProofResults.of(configuration, source.path().resolve(isOne ? ".." : "")).read();
+        } catch (FailedException e) {
+            unread = Optional.of(e.words());
+        }
+        var copies = new NewestCopy.Collector(results);
+        var summaries = new ArrayList<BackupSummary>();
+        backups(source).forEach(backup -> {
+            summaries.add(summary(backup));
+            if (summaries.getLast().state() != StoredBackup.State.DAMAGED) {
+                copies.add(backup);
+            }
+        });
+        return new Shown.Listed(summaries, copies.copies(), unread);
     }
 
     /// Also accepts the folder of a single backup, which may be all that was carried off site.

@@ -35,6 +35,8 @@ final class BackupListPage {
     private final BackupBrowser browser;
     private final Messages messages;
     private final PlainTable<BackupSummary> table;
+    private final CopiesTable copies;
+    private final Button test;
     private final VBox status = new VBox(10);
     private final Label folder = Widgets.label("", "mono", "quiet-text", "excerpt");
     private final Button own;
@@ -43,7 +45,7 @@ final class BackupListPage {
     private final VBox root;
 
     BackupListPage(
-            ClusterContext context, BackupBrowser browser, Messages messages, Lifetime shown) {
+            ClusterContext context, BackupBrowser browser, BackupActions actions, Messages messages, Lifetime shown) {
         this.context = context;
         this.browser = browser;
         this.messages = messages;
@@ -61,7 +63,9 @@ final class BackupListPage {
                         messages.text("backups.folder.own"),
                         () -> ownFolder().ifPresent(browser::list));
         invitation = invitation();
-        list = new VBox(8, folderLine(), table.node());
+        copies = new CopiesTable(actions, messages);
+ test = button("backups-test", "backups.do.test");
+ list = new VBox(8, copies.node(), folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
         root = new VBox(14, heading(), status, invitation);
         shown.follow(
@@ -89,7 +93,10 @@ final class BackupListPage {
             root.getChildren().add(body);
         }
         showFolder();
-        table.show(now instanceof Shown.Listed(var backups) ? backups : List.of());
+        var listed = now instanceof Shown.Listed found ? found : new Shown.Listed(List.of(), List.of(), Optional.empty());
+        table.show(listed.backups());
+        copies.show(listed.copies(), listed.unread());
+        Widgets.show(test, browser.current().isPresent());
         table.node()
                 .setPlaceholder(
                         switch (now) {
@@ -133,7 +140,8 @@ final class BackupListPage {
                 Widgets.gap(),
                 button("backups-guide", "backups.do.guide", "link"),
                 button("backups-setup", "backups.do.setup"),
-                button("backups-run", "backups.do.run", "accent"));
+                test,
+button("backups-run", "backups.do.run", "accent"));
     }
 
     private Node folderLine() {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -12,11 +13,12 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Asks for the folder and scope of a single backup, which deletes no older one.
+/// Asks for the folder, scope and consistency of a single backup, which deletes no older one.
 final class BackupWorkflow extends FormWorkflow {
     private final BackupJob job;
     private final FolderInput folder;
     private final ScopeInputs scope;
+    private final ConsistencyInputs consistency;
     private final Consumer<Plannable> finished;
 
     BackupWorkflow(
@@ -24,31 +26,35 @@ final class BackupWorkflow extends FormWorkflow {
             BackupJob job,
             String folder,
             BackupScope scope,
+ Consistency consistency,
             Consumer<Plannable> finished) {
         super(context.tasks(), Phrase.of("backups.run.title"), Phrase.of("wizard.plan"));
         this.job = job;
         this.folder = new FolderInput(folder);
         this.scope = new ScopeInputs(scope, context.image());
-        this.finished = finished;
+        this.consistency = new ConsistencyInputs(consistency);
+ this.finished = finished;
         watch(List.of(this.folder.text()));
         watch(this.scope.inputs());
+watch(this.consistency.inputs());
     }
 
     @Override
     protected void fill(Form form) {
         folder.addTo(form, "backups.folder.target");
         scope.addTo(form);
+consistency.addTo(form);
     }
 
     @Override
     protected boolean isComplete() {
-        return folder.path().isPresent() && scope.scope().isPresent();
+        return folder.path().isPresent() && scope.scope().isPresent() && consistency.value().isPresent();
     }
 
     @Override
     protected void finish() {
         var settings =
-                new BackupSettings(folder.path().orElseThrow(), scope.scope().orElseThrow(), "");
+                new BackupSettings(folder.path().orElseThrow(), scope.scope().orElseThrow(), "", consistency.value().orElseThrow());
         await(
                 Phrase.of("backups.planning"),
                 () -> job.backUp(settings, RetentionPolicy.KEEP_ALL),

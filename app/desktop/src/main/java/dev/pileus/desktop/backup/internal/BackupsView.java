@@ -34,7 +34,7 @@ public final class BackupsView {
     /// @param configuration the console's configuration directory
     public BackupsView(ClusterContext context, Path configuration, InstantSource time) {
         this.context = context;
-        browser = new BackupBrowser(context);
+        browser = new BackupBrowser(context, configuration);
         verification = new BackupVerification(context, browser);
         var clock = time.withZone(context.shell().messages().get().moments().zone());
         actions =
@@ -79,7 +79,7 @@ public final class BackupsView {
     }
 
     private Node open(Messages messages, Lifetime shown) {
-        var list = new BackupListPage(context, browser, messages, shown);
+        var list = new BackupListPage(context, browser, actions, messages, shown);
         var page = new StackPane();
         VBox.setVgrow(page, Priority.ALWAYS);
         var root =

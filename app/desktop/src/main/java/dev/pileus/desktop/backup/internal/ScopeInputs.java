@@ -40,15 +40,15 @@ final class ScopeInputs {
 
     /// Returns the scope; empty while a selection is chosen and nothing is selected.
     Optional<BackupScope> scope() {
-        var typed =
-                Pattern.compile("(?U)\\s+")
-                        .splitAsStream(names.get())
-                        .filter(name -> !name.isEmpty())
-                        .toList();
+        var typed = words(names.get());
         return narrowed.get()
                 ? Optional.of(new BackupScope(Form.ticked(projects), typed))
                         .filter(scope -> !scope.isEverything())
                 : Optional.of(BackupScope.EVERYTHING);
+    }
+
+    static List<String> words(String typed) {
+        return Pattern.compile("(?U)\\s+").splitAsStream(typed).filter(name -> !name.isEmpty()).toList();
     }
 
     void addTo(Form form) {

@@ -1,5 +1,8 @@
 package dev.pileus.model.proof.internal;
 
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
@@ -36,6 +39,17 @@ public final class ProofPlan implements PlannedChange {
     private final ScratchProject project;
     private final List<InstanceTrial> trials;
     private final InstantSource time;
+
+    private Runnable ended = () -> {};
+
+    private record Testing(String name) implements Subject {}
+
+    private record Prepared(Subject subject, PlannedChange fixed) implements Plannable {
+        @Override
+        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+            return fixed;
+        }
+    }
 
     private ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
         this.owner = owner;
@@ -83,6 +97,14 @@ public final class ProofPlan implements PlannedChange {
                                 ? KeyTranslation.NONE
                                 : KeyTranslation.read(server, image));
         return new ProofPlan(planner, owner, time);
+    }
+
+    /// Returns a request for this plan.
+    ///
+    /// @param listener runs after the test, whatever its outcome, on the test's thread
+    public Plannable request(Runnable listener) {
+        ended = listener;
+        return new Prepared(new Testing(backup.id()), this);
     }
 
     @Override
@@ -207,7 +229,8 @@ public final class ProofPlan implements PlannedChange {
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return new ProofRun(permit.server(), progress, backup, project, time)
-                .run(owner, trials, request.limit(), gaps());
+        var outcome = new ProofRun(permit.server(), progress, backup, project, time).run(owner, trials, request.limit(), gaps());
+        ended.run();
+        return outcome;
     }
 }
