@@ -1,5 +1,7 @@
 package dev.pileus.model.proof.internal;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.Plannable;
@@ -51,7 +53,7 @@ public final class ProofPlan implements PlannedChange {
         }
     }
 
-    private ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
+    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
         this.owner = owner;
         this.time = time;
         backup = planner.backup();
@@ -168,6 +170,11 @@ public final class ProofPlan implements PlannedChange {
                 "proof.note.disks",
                 one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
         note(all, "proof.note.unchecked", one -> one.command().isEmpty());
+        var used = trials.stream().flatMap(one -> one.imports().keySet().stream()).map(BackupItem::label).collect(Collectors.toSet());
+        var unused = backup.items().stream().map(BackupItem::label).filter(one -> !used.contains(one)).toList();
+        if (!unused.isEmpty()) {
+            all.add(Remark.neutral("proof.note.untested", Phrase.firstOf(unused, NAMED, ", ")));
+        }
         return all;
     }
 
@@ -203,10 +210,8 @@ public final class ProofPlan implements PlannedChange {
                 backup.manifest().orElseThrow().omissions().stream()
                         .filter(one -> one.reason().isFault() && mayConcern(one))
                         .toList();
-        return Stream.concat(
-                        absent.map(name -> Remark.danger("proof.absent", name)),
-                        BackupOmission.remarks(faults).stream())
-                .toList();
+        var damage = backup.problems().stream().filter(_ -> scope.isEverything()).map(problem -> new Remark(Tone.DANGER, problem));
+        return Stream.of(absent.map(name -> Remark.danger("proof.absent", name)), damage, BackupOmission.remarks(faults).stream()).flatMap(Function.identity()).toList();
     }
 
     /// Returns whether an omission may hide a selected instance. One without a label may hide any.
