@@ -31,8 +31,7 @@ class BackupProofIT {
 
     /// Requires the volume and the lack of a NIC, then writes to the volume.
     private static final String CHECK =
-            "test -e %s/acl && test ! -e /sys/class/net/eth7"
-                            .formatted(DataWorkload.VOLUME_TREE)
+            "test -e %s/acl && test ! -e /sys/class/net/eth7".formatted(DataWorkload.VOLUME_TREE)
                     + " && echo >/mnt/volume/tested && "
                     + DataWorkload.PROGRAM
                     + " check";

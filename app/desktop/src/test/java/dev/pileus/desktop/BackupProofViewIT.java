@@ -27,9 +27,13 @@ class BackupProofViewIT {
                 var window = new LiveConsole(Desktop.fresh(settings))) {
             cluster.client("launch", RealCluster.IMAGE, "db", "-c", "user.pileus.backup.test=true");
             cluster.client(
-                    "launch", RealCluster.IMAGE, "mail",
-                    "-c", "user.pileus.backup.test=false",
-                    "-c", "user.pileus.backup.consistency=snapshot");
+                    "launch",
+                    RealCluster.IMAGE,
+                    "mail",
+                    "-c",
+                    "user.pileus.backup.test=false",
+                    "-c",
+                    "user.pileus.backup.consistency=snapshot");
             window.connect(cluster.issueTrustToken("console"), "tokyo");
             window.resize(1100, 700);
             Desktop.act(() -> window.console().shell().activityOpen().set(false));
@@ -54,7 +58,8 @@ class BackupProofViewIT {
             window.awaitSaid("started, check passed");
             window.awaitSaid("started, but its check failed");
             inspect(window, "tested");
-            assertThat(cluster.client("project", "list", "-f", "csv")).doesNotContain("pileus-test");
+            assertThat(cluster.client("project", "list", "-f", "csv"))
+                    .doesNotContain("pileus-test");
         }
     }
 

@@ -1,20 +1,20 @@
 package dev.pileus.desktop.backup.internal;
 
-import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.proof.internal.ProofPlan;
-import dev.pileus.model.backup.internal.BackupSummary;
-import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSummary;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.backupjob.internal.BackupSetup;
 import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.proof.internal.ProofPlan;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
@@ -37,7 +37,11 @@ record BackupActions(
         context.offer(global("backups.do.setup", () -> true, this::setUp));
         context.offer(global("backups.do.folder", () -> true, this::chooseFolder));
         context.offer(global("backups.do.restore", () -> true, this::chooseBackup));
-        context.offer(global("backups.do.test", () -> true, () -> browser.current().ifPresentOrElse(this::test, this::chooseBackup)));
+        context.offer(
+                global(
+                        "backups.do.test",
+                        () -> true,
+                        () -> browser.current().ifPresentOrElse(this::test, this::chooseBackup)));
         context.offer(global("backups.do.prune", () -> browser.folder().isPresent(), this::prune));
         context.offer(
                 global(
@@ -143,8 +147,12 @@ record BackupActions(
     }
 
     private void backUp(BackupScope scope) {
-        var consistency = setup().map(one -> one.settings().consistency()).orElse(Consistency.DEFAULT);
-        context.<Plannable>ask(done -> new BackupWorkflow(context, job, suggestedFolder(), scope, consistency, done),
+        var consistency =
+                setup().map(one -> one.settings().consistency()).orElse(Consistency.DEFAULT);
+        context.<Plannable>ask(
+                done ->
+                        new BackupWorkflow(
+                                context, job, suggestedFolder(), scope, consistency, done),
                 this::propose);
     }
 

@@ -1,10 +1,5 @@
 package dev.pileus.desktop.backup.internal;
 
-import dev.pileus.model.proof.internal.ProofResults;
-import dev.pileus.model.proof.internal.ProofResult;
-import dev.pileus.model.proof.internal.NewestCopy;
-import dev.pileus.model.change.StepPlan.FailedException;
-import java.util.ArrayList;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.backup.internal.BackupDefinitions;
@@ -13,9 +8,14 @@ import dev.pileus.model.backup.internal.BackupSummary;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.backupjob.internal.BackupWatch;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.proof.internal.NewestCopy;
+import dev.pileus.model.proof.internal.ProofResult;
+import dev.pileus.model.proof.internal.ProofResults;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,14 +48,15 @@ final class BackupBrowser {
         /// The content of a folder.
         ///
         /// @param unread why the results of its tests are missing
-        record Listed(List<BackupSummary> backups, List<NewestCopy> copies, Optional<Phrase> unread) implements Shown {}
+        record Listed(List<BackupSummary> backups, List<NewestCopy> copies, Optional<Phrase> unread)
+                implements Shown {}
 
         record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
     }
 
     BackupBrowser(ClusterContext context, Path configuration) {
- this.context = context;
- this.configuration = configuration;
+        this.context = context;
+        this.configuration = configuration;
     }
 
     ObservableValue<Shown> shown() {
@@ -70,7 +71,8 @@ final class BackupBrowser {
     Optional<BackupSummary> current() {
         return switch (shown.get()) {
             case Shown.Opened one -> Optional.of(one.summary());
-            case Shown.Listed all -> all.backups().stream().filter(one -> one.scope().isPresent()).findFirst();
+            case Shown.Listed all ->
+                    all.backups().stream().filter(one -> one.scope().isPresent()).findFirst();
             default -> Optional.empty();
         };
     }
@@ -142,18 +144,20 @@ final class BackupBrowser {
         Optional<Phrase> unread = Optional.empty();
         try {
             var isOne = Files.exists(source.path().resolve(BackupDefinitions.FILE));
-            results = ProofResults.of(configuration, source.path().resolve(isOne ? ".." : "")).read();
+            results =
+                    ProofResults.of(configuration, source.path().resolve(isOne ? ".." : "")).read();
         } catch (FailedException e) {
             unread = Optional.of(e.words());
         }
         var copies = new NewestCopy.Collector(results);
         var summaries = new ArrayList<BackupSummary>();
-        backups(source).forEach(backup -> {
-            summaries.add(summary(backup));
-            if (summaries.getLast().state() != StoredBackup.State.DAMAGED) {
-                copies.add(backup);
-            }
-        });
+        backups(source)
+                .forEach(backup -> {
+                    summaries.add(summary(backup));
+                    if (summaries.getLast().state() != StoredBackup.State.DAMAGED) {
+                        copies.add(backup);
+                    }
+                });
         return new Shown.Listed(summaries, copies.copies(), unread);
     }
 

@@ -45,7 +45,11 @@ final class BackupListPage {
     private final VBox root;
 
     BackupListPage(
-            ClusterContext context, BackupBrowser browser, BackupActions actions, Messages messages, Lifetime shown) {
+            ClusterContext context,
+            BackupBrowser browser,
+            BackupActions actions,
+            Messages messages,
+            Lifetime shown) {
         this.context = context;
         this.browser = browser;
         this.messages = messages;
@@ -64,8 +68,8 @@ final class BackupListPage {
                         () -> ownFolder().ifPresent(browser::list));
         invitation = invitation();
         copies = new CopiesTable(actions, messages);
- test = button("backups-test", "backups.do.test");
- list = new VBox(8, copies.node(), folderLine(), table.node());
+        test = button("backups-test", "backups.do.test");
+        list = new VBox(8, copies.node(), folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
         root = new VBox(14, heading(), status, invitation);
         shown.follow(
@@ -93,7 +97,10 @@ final class BackupListPage {
             root.getChildren().add(body);
         }
         showFolder();
-        var listed = now instanceof Shown.Listed found ? found : new Shown.Listed(List.of(), List.of(), Optional.empty());
+        var listed =
+                now instanceof Shown.Listed found
+                        ? found
+                        : new Shown.Listed(List.of(), List.of(), Optional.empty());
         table.show(listed.backups());
         copies.show(listed.copies(), listed.unread());
         Widgets.show(test, browser.current().isPresent());
@@ -141,7 +148,7 @@ final class BackupListPage {
                 button("backups-guide", "backups.do.guide", "link"),
                 button("backups-setup", "backups.do.setup"),
                 test,
-button("backups-run", "backups.do.run", "accent"));
+                button("backups-run", "backups.do.run", "accent"));
     }
 
     private Node folderLine() {

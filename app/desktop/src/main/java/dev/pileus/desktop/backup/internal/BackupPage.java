@@ -55,8 +55,12 @@ record BackupPage(StoredBackup backup, BackupSummary summary, Messages messages)
                                     "backup-restore",
                                     messages.text("backups.restore"),
                                     () -> actions.restore(backup, Optional.empty()));
-                    var test = Widgets.button("backup-test", messages.text("backups.do.test"), () -> actions.test(summary));
- heading.getChildren().addAll(verify, test, Widgets.styled(restore, "accent"));
+                    var test =
+                            Widgets.button(
+                                    "backup-test",
+                                    messages.text("backups.do.test"),
+                                    () -> actions.test(summary));
+                    heading.getChildren().addAll(verify, test, Widgets.styled(restore, "accent"));
                     page.getChildren().addAll(contents(manifest, actions));
                 });
         return page;

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.backup.internal;
 
-import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.retention.internal.RetentionPolicy;
@@ -26,35 +26,41 @@ final class BackupWorkflow extends FormWorkflow {
             BackupJob job,
             String folder,
             BackupScope scope,
- Consistency consistency,
+            Consistency consistency,
             Consumer<Plannable> finished) {
         super(context.tasks(), Phrase.of("backups.run.title"), Phrase.of("wizard.plan"));
         this.job = job;
         this.folder = new FolderInput(folder);
         this.scope = new ScopeInputs(scope, context.image());
         this.consistency = new ConsistencyInputs(consistency);
- this.finished = finished;
+        this.finished = finished;
         watch(List.of(this.folder.text()));
         watch(this.scope.inputs());
-watch(this.consistency.inputs());
+        watch(this.consistency.inputs());
     }
 
     @Override
     protected void fill(Form form) {
         folder.addTo(form, "backups.folder.target");
         scope.addTo(form);
-consistency.addTo(form);
+        consistency.addTo(form);
     }
 
     @Override
     protected boolean isComplete() {
-        return folder.path().isPresent() && scope.scope().isPresent() && consistency.value().isPresent();
+        return folder.path().isPresent()
+                && scope.scope().isPresent()
+                && consistency.value().isPresent();
     }
 
     @Override
     protected void finish() {
         var settings =
-                new BackupSettings(folder.path().orElseThrow(), scope.scope().orElseThrow(), "", consistency.value().orElseThrow());
+                new BackupSettings(
+                        folder.path().orElseThrow(),
+                        scope.scope().orElseThrow(),
+                        "",
+                        consistency.value().orElseThrow());
         await(
                 Phrase.of("backups.planning"),
                 () -> job.backUp(settings, RetentionPolicy.KEEP_ALL),

@@ -7,7 +7,6 @@ import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSummary;
 import dev.pileus.model.backupjob.internal.BackupJob;
-
 import dev.pileus.model.proof.internal.ProofPlan;
 import dev.pileus.model.proof.internal.ProofRequest;
 import dev.pileus.model.text.Phrase;

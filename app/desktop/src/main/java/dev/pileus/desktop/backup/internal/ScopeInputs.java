@@ -48,7 +48,10 @@ final class ScopeInputs {
     }
 
     static List<String> words(String typed) {
-        return Pattern.compile("(?U)\\s+").splitAsStream(typed).filter(name -> !name.isEmpty()).toList();
+        return Pattern.compile("(?U)\\s+")
+                .splitAsStream(typed)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     void addTo(Form form) {

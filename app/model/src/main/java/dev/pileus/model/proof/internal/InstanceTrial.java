@@ -126,17 +126,19 @@ record InstanceTrial(
             throw new FailedException(Phrase.of("proof.noAgent", limit));
         }
         var settled = Deadline.in(SETTLING);
-        if (!POLL.until(() -> {
-            boolean passed = settled.passed();
-            running(server, pid);
-            return passed;
-        })) {
+        if (!POLL.until(
+                () -> {
+                    boolean passed = settled.passed();
+                    running(server, pid);
+                    return passed;
+                })) {
             throw new FailedException(Phrase.of("plan.stopped"));
         }
         return pid;
     }
 
-    /// Returns the state; fails if the instance has stopped or restarted, or the user has cancelled.
+    /// Returns the state; fails if the instance has stopped or restarted, or the user has
+    /// cancelled.
     private InstanceState running(ServerApi server, long pid) {
         if (Task.isStopped()) {
             throw new FailedException(Phrase.of("plan.stopped"));

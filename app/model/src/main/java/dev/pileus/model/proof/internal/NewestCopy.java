@@ -66,7 +66,8 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
             return tests.stream()
                     .filter(one -> one.verdict().isProven())
                     .findFirst()
-                    .map(one -> Phrase.of("proof.last.proven", text, new Phrase.Day(one.testedAt())))
+                    .map(one ->
+                            Phrase.of("proof.last.proven", text, new Phrase.Day(one.testedAt())))
                     .orElse(text);
         }
         return last.backupAt().equals(backup.startedAt())

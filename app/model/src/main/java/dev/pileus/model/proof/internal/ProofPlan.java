@@ -1,10 +1,5 @@
 package dev.pileus.model.proof.internal;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import dev.pileus.model.store.Subject;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
@@ -15,9 +10,12 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.restore.internal.KeyTranslation;
 import dev.pileus.model.restore.internal.TargetCheck;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -27,7 +25,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
@@ -170,8 +170,16 @@ public final class ProofPlan implements PlannedChange {
                 "proof.note.disks",
                 one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
         note(all, "proof.note.unchecked", one -> one.command().isEmpty());
-        var used = trials.stream().flatMap(one -> one.imports().keySet().stream()).map(BackupItem::label).collect(Collectors.toSet());
-        var unused = backup.items().stream().map(BackupItem::label).filter(one -> !used.contains(one)).toList();
+        var used =
+                trials.stream()
+                        .flatMap(one -> one.imports().keySet().stream())
+                        .map(BackupItem::label)
+                        .collect(Collectors.toSet());
+        var unused =
+                backup.items().stream()
+                        .map(BackupItem::label)
+                        .filter(one -> !used.contains(one))
+                        .toList();
         if (!unused.isEmpty()) {
             all.add(Remark.neutral("proof.note.untested", Phrase.firstOf(unused, NAMED, ", ")));
         }
@@ -202,16 +210,26 @@ public final class ProofPlan implements PlannedChange {
         var absent =
                 Stream.concat(
                         scope.names().stream()
-                                .filter(name -> items.stream().noneMatch(one -> one.name().equals(name))),
+                                .filter(name ->
+                                        items.stream().noneMatch(one -> one.name().equals(name))),
                         scope.projects().stream()
                                 .filter(name ->
-                                        items.stream().noneMatch(one -> one.project().equals(name))));
+                                        items.stream()
+                                                .noneMatch(one -> one.project().equals(name))));
         var faults =
                 backup.manifest().orElseThrow().omissions().stream()
                         .filter(one -> one.reason().isFault() && mayConcern(one))
                         .toList();
-        var damage = backup.problems().stream().filter(_ -> scope.isEverything()).map(problem -> new Remark(Tone.DANGER, problem));
-        return Stream.of(absent.map(name -> Remark.danger("proof.absent", name)), damage, BackupOmission.remarks(faults).stream()).flatMap(Function.identity()).toList();
+        var damage =
+                backup.problems().stream()
+                        .filter(_ -> scope.isEverything())
+                        .map(problem -> new Remark(Tone.DANGER, problem));
+        return Stream.of(
+                        absent.map(name -> Remark.danger("proof.absent", name)),
+                        damage,
+                        BackupOmission.remarks(faults).stream())
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /// Returns whether an omission may hide a selected instance. One without a label may hide any.
@@ -234,7 +252,9 @@ public final class ProofPlan implements PlannedChange {
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = new ProofRun(permit.server(), progress, backup, project, time).run(owner, trials, request.limit(), gaps());
+        var outcome =
+                new ProofRun(permit.server(), progress, backup, project, time)
+                        .run(owner, trials, request.limit(), gaps());
         ended.run();
         return outcome;
     }

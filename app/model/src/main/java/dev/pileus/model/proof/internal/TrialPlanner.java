@@ -19,7 +19,6 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,7 +76,8 @@ record TrialPlanner(
                 }
                 var within = device.get("source").substring(device.volume().length());
                 mapped.put(
-                        "source", Objects.requireNonNull(imports.get(volume.get())).target().name() + within);
+                        "source",
+                        Objects.requireNonNull(imports.get(volume.get())).target().name() + within);
             } else if (device.isDependent() && !pool(device.pool()).equals(device.pool())) {
                 found.add(Remark.danger("restore.item.dependent"));
             }
@@ -168,7 +168,10 @@ record TrialPlanner(
                                         && one.hasOwn(ScratchProject.VOLUMES));
         var label =
                 String.join(
-                        "/", own ? user.project() : Project.DEFAULT, device.pool(), device.volume());
+                        "/",
+                        own ? user.project() : Project.DEFAULT,
+                        device.pool(),
+                        device.volume());
         return List.of(label, label + "@" + user.member());
     }
 

@@ -125,9 +125,18 @@ class ProofPlanTest {
                         List.of(pool), List.of(), List.of(), Map.of(), List.of(), List.of());
         var image =
                 new ClusterImage(
-                        base.takenAt(), base.link(), base.server(), base.cluster(), base.members(),
-                        base.groups(), base.instances(), base.operations(), base.warnings(),
-                        base.certificates(), base.unread(), definitions);
+                        base.takenAt(),
+                        base.link(),
+                        base.server(),
+                        base.cluster(),
+                        base.members(),
+                        base.groups(),
+                        base.instances(),
+                        base.operations(),
+                        base.warnings(),
+                        base.certificates(),
+                        base.unread(),
+                        definitions);
         var backup = ProofSamples.backup(Instant.EPOCH, omissions, items);
         return new TrialPlanner(
                 backup, List.of(), request, PROJECT, image, Map.of(), KeyTranslation.NONE);

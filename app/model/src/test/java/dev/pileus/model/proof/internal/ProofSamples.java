@@ -20,18 +20,45 @@ final class ProofSamples {
     static BackupItem instance(Guest guest) {
         var one = guest.instance();
         return new BackupItem(
-                BackupItem.Kind.INSTANCE, one.project(), one.name(), "local", one.location(), "",
-                one.name(), 1, one.name(), true, one, null);
+                BackupItem.Kind.INSTANCE,
+                one.project(),
+                one.name(),
+                "local",
+                one.location(),
+                "",
+                one.name(),
+                1,
+                one.name(),
+                true,
+                one,
+                null);
     }
 
     static BackupItem volume(String name, String member) {
         var one =
                 new StorageVolume(
-                        Map.of(), "", name, "custom", List.of(), member, "filesystem", "default",
+                        Map.of(),
+                        "",
+                        name,
+                        "custom",
+                        List.of(),
+                        member,
+                        "filesystem",
+                        "default",
                         Instant.EPOCH);
         return new BackupItem(
-                BackupItem.Kind.VOLUME, "default", name, "local", member, "", name, 1, name, false,
-                null, one);
+                BackupItem.Kind.VOLUME,
+                "default",
+                name,
+                "local",
+                member,
+                "",
+                name,
+                1,
+                name,
+                false,
+                null,
+                one);
     }
 
     static StoredBackup backup(Instant time, List<BackupOmission> omissions, BackupItem... items) {
@@ -40,7 +67,10 @@ final class ProofSamples {
                 new BackupManifest(
                         1, time, time, source, BackupScope.EVERYTHING, List.of(items), omissions);
         return new StoredBackup(
-                "ID", Path.of("unused"), StoredBackup.State.COMPLETE, Optional.of(manifest),
+                "ID",
+                Path.of("unused"),
+                StoredBackup.State.COMPLETE,
+                Optional.of(manifest),
                 List.of());
     }
 }
