@@ -13,6 +13,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.restore.internal.KeyTranslation;
+import dev.pileus.model.restore.internal.MemberUpload;
 import dev.pileus.model.restore.internal.TargetCheck;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -23,6 +24,7 @@ import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -87,6 +89,7 @@ public final class ProofPlan implements PlannedChange {
                                                 .orElse(Phrase.of("backup.partial"))));
         var target = image.server().environment();
         var owner = ScratchOwner.of(configuration, target.certificateFingerprint());
+        var ways = new HashMap<String, MemberUpload>();
         var planner =
                 new TrialPlanner(
                         backup,
@@ -97,7 +100,9 @@ public final class ProofPlan implements PlannedChange {
                         TargetCheck.standaloneSpace(server, image),
                         manifest.cluster().product().equals(target.server())
                                 ? KeyTranslation.NONE
-                                : KeyTranslation.read(server, image));
+                                : KeyTranslation.read(server, image),
+                        member ->
+                                ways.computeIfAbsent(member, _ -> MemberUpload.to(server, member)));
         return new ProofPlan(planner, owner, time);
     }
 
@@ -157,7 +162,7 @@ public final class ProofPlan implements PlannedChange {
         var all = new ArrayList<>(gaps());
         trials.stream()
                 .flatMap(trial -> trial.findings().stream())
-                .filter(one -> one.tone() == Tone.CAUTION)
+                .filter(one -> one.tone() != Tone.DANGER)
                 .distinct()
                 .forEach(all::add);
         note(all, "proof.note.privileged", one -> isPrivileged(one.definition()));
@@ -235,7 +240,7 @@ public final class ProofPlan implements PlannedChange {
     /// Returns whether an omission may hide a selected instance. One without a label may hide any.
     private boolean mayConcern(BackupOmission omission) {
         var label = omission.subject().split("/", -1);
-        return label.length > 1 && !label[0].isEmpty()
+        return (label.length > 1 && !label[0].isEmpty())
                 ? request.scope().includes(label[0], label[1])
                 : request.scope().names().isEmpty();
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 /// @param command for `sh -c` in each instance; empty for the instance's own [#COMMAND_KEY]
 /// @param limit for the command, and again for the agent of a virtual machine
 /// @param pool for all disks; empty for their own, or else the target's usual one
-/// @param member empty for each instance's own, or else one that is online
+/// @param member empty for each instance's own, or else the connected one
 /// @param privileged whether privileged containers stay so
 public record ProofRequest(
         BackupScope scope,

@@ -12,8 +12,10 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.restore.internal.ArchiveImport;
 import dev.pileus.model.restore.internal.ConfigRewrite;
 import dev.pileus.model.restore.internal.DeviceReferences;
+import dev.pileus.model.restore.internal.ImportLimits;
 import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.restore.internal.KeyTranslation;
+import dev.pileus.model.restore.internal.MemberUpload;
 import dev.pileus.model.restore.internal.TargetCheck;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -29,12 +31,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Plans the test of each instance: where it and its volumes go, or why it cannot be proven.
 ///
 /// @param saved the projects of the backup
 /// @param space see [TargetCheck#standaloneSpace]
+/// @param ways tells how an archive reaches a member that is online
 record TrialPlanner(
         StoredBackup backup,
         List<Project> saved,
@@ -42,7 +46,8 @@ record TrialPlanner(
         ScratchProject project,
         ClusterImage image,
         Map<String, MemberState.Usage> space,
-        KeyTranslation keys) {
+        KeyTranslation keys,
+        Function<String, MemberUpload> ways) {
 
     InstanceTrial plan(BackupItem item) {
         var source = item.instance();
@@ -69,7 +74,12 @@ record TrialPlanner(
                 if (!imports.containsKey(volume.get())) {
                     var place = place(volume.get(), imports.size(), target);
                     Optional.ofNullable(volume.get().volume())
-                            .map(one -> check.addVolume(one, place, volume.get().bytes()))
+                            .map(one ->
+                                    check.addVolume(
+                                            one,
+                                            place,
+                                            volume.get().bytes(),
+                                            content(volume.get())))
                             .ifPresent(found::addAll);
                     imports.put(
                             volume.get(), ArchiveImport.ofVolume(backup.file(volume.get()), place));
@@ -84,7 +94,12 @@ record TrialPlanner(
             devices.put(entry.getKey(), mapped);
         }
         var definition = definition(source, devices);
-        found.addAll(check.add(definition, target, ConfigRewrite.NONE, item.bytes()));
+        found.addAll(
+                check.add(definition, target, ConfigRewrite.NONE, item.bytes(), content(item)));
+        if (ImportPlan.members(image).contains(target.member())
+                && ways.apply(target.member()) == MemberUpload.CERTIFICATE) {
+            found.add(Remark.neutral("restore.note.certificate", target.member()));
+        }
         imports.put(item, ArchiveImport.ofReplaced(backup.file(item), target, definition));
         imports.keySet().stream()
                 .filter(backup.manifest().orElseThrow()::mayLackFiles)
@@ -94,6 +109,10 @@ record TrialPlanner(
                         ? source.setting(ProofRequest.COMMAND_KEY).strip()
                         : request.command();
         return new InstanceTrial(item, source, definition, imports, command, found);
+    }
+
+    private static ImportLimits.Content content(BackupItem item) {
+        return ImportLimits.Content.of(item.bytes(), item.unpackedBytes(), 0, false);
     }
 
     private Instance definition(Instance source, Map<String, Map<String, String>> devices) {
@@ -199,13 +218,16 @@ record TrialPlanner(
                         .orElse(original);
     }
 
+    /// Returns the chosen member, or else one that the connection reaches directly.
     private String member(BackupItem item) {
         if (!request.member().isEmpty()) {
             return request.member();
         }
         var online = ImportPlan.members(image);
-        return online.contains(item.member())
-                ? item.member()
-                : online.stream().findFirst().orElse("");
+        return Stream.of(item.member(), image.server().environment().serverName())
+                .filter(one -> online.contains(one) && ways.apply(one) == MemberUpload.DIRECT)
+                .findFirst()
+                .or(() -> online.stream().findFirst())
+                .orElse("");
     }
 }

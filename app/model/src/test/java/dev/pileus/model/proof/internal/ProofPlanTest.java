@@ -14,6 +14,7 @@ import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.restore.internal.KeyTranslation;
+import dev.pileus.model.restore.internal.MemberUpload;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
@@ -139,6 +140,13 @@ class ProofPlanTest {
                         definitions);
         var backup = ProofSamples.backup(Instant.EPOCH, omissions, items);
         return new TrialPlanner(
-                backup, List.of(), request, PROJECT, image, Map.of(), KeyTranslation.NONE);
+                backup,
+                List.of(),
+                request,
+                PROJECT,
+                image,
+                Map.of(),
+                KeyTranslation.NONE,
+                _ -> MemberUpload.DIRECT);
     }
 }
