@@ -27,14 +27,15 @@ final class LeftPausedCheck implements HealthCheck {
         var title = InstanceKey.of(instance).title();
         var power = mark.stop() ? Power.START : Power.UNFREEZE;
         boolean left = mark.isAbandoned(run.now());
-        var state = left ? "pause.health.left" : "pause.health.busy";
+        var headline = left ? "pause.health.left" : "pause.health.busy";
+        var advice = left ? "pause.health.left.advice" : "pause.health.busy.advice";
         run.found(
                 left ? Severity.ERROR : Severity.NOTE,
                 Finding.subject(instance.project(), instance.name()),
-                Phrase.of(state, title, mark.stop() ? 1 : 0),
+                Phrase.of(headline, title, mark.stop() ? 1 : 0),
                 Phrase.of("pause.health.evidence", mark.owner(), mark.since()),
                 Remedy.propose(
-                        Phrase.of(state + ".advice", mark.until()),
+                        Phrase.of(advice, mark.until()),
                         Phrase.of("pause.health.resume", title),
                         InstanceRequest.ChangePower.of(power, List.of(instance), false)));
     }
