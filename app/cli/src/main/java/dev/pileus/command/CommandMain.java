@@ -1,5 +1,9 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.text.Messages;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.model.store.ClusterImage;
 import java.util.List;
@@ -36,7 +40,7 @@ public final class CommandMain {
         var line =
                 commandLine(
                         Subcommands.names().contains(first) ? List.of(first) : Subcommands.names());
-        line.setOut(environment.out())
+        line.registerConverter(Path.class, text -> path(text, environment)).setOut(environment.out())
                 .setErr(environment.err())
                 .setParameterExceptionHandler((wrong, _) -> misused(wrong))
                 .setExecutionStrategy(parsed -> execute(parsed, environment));
@@ -72,6 +76,14 @@ public final class CommandMain {
         throw new ParameterException(
                 last,
                 "Give one of the commands " + String.join(", ", last.getSubcommands().keySet()));
+    }
+
+    private static Path path(String text, CommandEnvironment environment) {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException invalid) {
+            throw new CommandLine.TypeConversionException(new Messages(environment.language(), environment.clock()).text(ErrorTexts.of(invalid)));
+        }
     }
 
     private static int misused(ParameterException wrong) {

@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import java.nio.file.InvalidPathException;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
@@ -68,7 +69,7 @@ public abstract class ConsoleCommand {
 
     private static Phrase words(Throwable fault) {
         return switch (fault) {
-            case ClientException _, TroubleException _, StepPlan.FailedException _ ->
+            case ClientException _, TroubleException _, StepPlan.FailedException _, InvalidPathException _ ->
                     ErrorTexts.of(fault);
             case UncheckedIOException wrapped when wrapped.getCause() != null ->
                     words(wrapped.getCause());

@@ -1,5 +1,6 @@
 package dev.pileus.tooling;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
@@ -75,7 +76,14 @@ class PortableLauncherTest {
     }
 
     @Test
-    void aCheckWithoutJavaCouldNotCheck() {
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only there does the locale decide on file names")
+    void choosesUtf8WhereThereIsNoLocale() throws IOException {
+        installJava("25");
+
+        assertThat(launch("backup").output().lines()).contains("locale C.UTF-8");
+    }
+
+    @Test void aCheckWithoutJavaCouldNotCheck() {
         assertThat(launch("check").exitCode()).isEqualTo(3);
     }
 
@@ -84,7 +92,7 @@ class PortableLauncherTest {
                 """
                 #!/bin/sh
                 [ "$1" != -version ] || printf 'Picked up options\\nopenjdk version "%s" 2025\\n' >&2
-                [ "$1" = -version ] || printf '%%s\\n' "$@"
+                [ "$1" = -version ] || printf '%%s\\n' "locale ${LC_ALL:-}" "$@"
                 """
                         .formatted(version);
         var java = Files.createDirectories(folder.resolve("a jdk/bin")).resolve("java");

@@ -1,5 +1,6 @@
 package dev.pileus.model.change;
 
+import java.nio.file.InvalidPathException;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.model.text.Phrase;
@@ -17,7 +18,8 @@ public final class ErrorTexts {
             case StepPlan.FailedException known -> known.words();
             case PlanRunner.UnauthorizedException refused -> refused.reason();
             case ClientException failed -> new Phrase.Failed(reason(failed), request(failed));
-            default -> Phrase.verbatim(message(failure));
+            case InvalidPathException invalid -> PathTexts.of(invalid);
+ default -> Phrase.verbatim(message(failure));
         };
     }
 
