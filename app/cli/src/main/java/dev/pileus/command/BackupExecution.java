@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backupjob.internal.BackupJob;
-import dev.pileus.model.backupjob.internal.BackupJournal;
 import dev.pileus.model.backupjob.internal.RunRecorder;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
@@ -15,13 +14,8 @@ import java.util.function.ToIntFunction;
 /// One backup in a terminal, for `backup run` and `backup job`. Methods return the exit status.
 record BackupExecution(Invocation invocation, BackupSettings settings, RetentionPolicy policy) {
     /// Does the work as a recorded run, which has failed if the work throws.
-    int recorded(BackupJournal journal, boolean scheduled, ToIntFunction<RunRecorder> work) {
-        try (var recorder =
-                journal.begin(
-                        settings.folder(),
-                        settings.scope(),
-                        scheduled,
-                        invocation.clock().instant())) {
+    static int recorded(RunRecorder begun, ToIntFunction<RunRecorder> work) {
+        try (var recorder = begun) {
             try {
                 return work.applyAsInt(recorder);
             } catch (RuntimeException e) {

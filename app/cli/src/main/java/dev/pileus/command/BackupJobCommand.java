@@ -3,6 +3,9 @@ package dev.pileus.command;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.backupjob.internal.BackupJournals;
+import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.backupjob.internal.SavedSchedule;
+import dev.pileus.model.backupjob.internal.ScheduleTurn;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -12,10 +15,19 @@ import picocli.CommandLine.Parameters;
 /// `pileus backup job`: the run that a schedule starts. It is recorded before it connects.
 @Command(
         name = "job",
-        description = "Takes the backup that backup schedule has set up. Exits as backup run does.")
+        description =
+                "Runs what backup schedule has set up, once the other schedules of its cluster and folder have ended. Exits as backup run or backup test does.")
 final class BackupJobCommand extends ConsoleCommand {
+    private static final Duration LONGEST_WAIT = Duration.ofHours(12);
+
     @Parameters(paramLabel = "ID", description = "as in the files that backup schedule writes")
     String id = "";
+
+    @Option(
+            names = "--name",
+            paramLabel = "SCHEDULE",
+            description = "which of the cluster's schedules (default)")
+    String name = BackupSetup.DEFAULT;
 
     @Option(
             names = "--wait",
@@ -31,22 +43,33 @@ final class BackupJobCommand extends ConsoleCommand {
         var journal =
                 new BackupJournals(invocation.directory())
                         .withId(id)
-                        .filter(one -> one.access().isPresent())
+                        .filter(one ->
+                                one.schedule(name).flatMap(SavedSchedule::access).isPresent())
                         .orElseThrow(() ->
                                 new CommandFailure(
                                         Phrase.of(
                                                 "backupjob.cli.unknown",
-                                                id,
+                                                id + " (" + name + ")",
                                                 invocation.directory().toString())));
-        var setup = journal.requireSetup();
-        var options = ConnectOptions.of(journal.access().orElseThrow());
-        var run = new BackupExecution(invocation, setup.settings(), setup.retention());
-        return run.recorded(
-                journal,
-                true,
+        var saved = journal.schedule(name).orElseThrow();
+        var setup = saved.setup();
+        return BackupExecution.recorded(
+                journal.begin(setup, invocation.clock().instant()),
                 recorder -> {
-                    try (var cluster = open(options, invocation)) {
-                        return run.take(cluster, recorder);
+                    try (var _ =
+                                    ScheduleTurn.await(
+                                            journal,
+                                            setup,
+                                            LONGEST_WAIT,
+                                            () ->
+                                                    invocation.println(
+                                                            Phrase.of("backupjob.turn.waiting")));
+                            var cluster =
+                                    open(
+                                            ConnectOptions.of(saved.access().orElseThrow()),
+                                            invocation)) {
+                        return new BackupExecution(invocation, setup.settings(), setup.retention())
+                                .take(cluster, recorder);
                     }
                 });
     }

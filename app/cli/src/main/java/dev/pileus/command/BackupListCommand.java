@@ -42,7 +42,10 @@ final class BackupListCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) {
         var folder = new BackupFolder(from);
-        var backups = id.isEmpty() ? folder.list() : List.of(folder.read(id));
+        var backups =
+                id.isEmpty()
+                        ? folder.list()
+                        : List.of(folder.read(id, invocation.clock().instant()));
         var messages = invocation.messages();
         if (format == Format.JSON) {
             var document = Json.mapper().createObjectNode().put("version", JSON_VERSION);

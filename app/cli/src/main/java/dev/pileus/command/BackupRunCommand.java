@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backupjob.internal.BackupJournals;
+import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,16 +33,28 @@ final class BackupRunCommand extends ConsoleCommand {
             description = "only print the plan, and which backups would be kept")
     boolean dryRun;
 
+    @Option(
+            names = "--start-afresh",
+            description = "accept a folder that has lost the backups that were written to it")
+    boolean afresh;
+
     @Override
     protected int run(Invocation invocation) {
+        if (afresh && dryRun) {
+            throw new CommandFailure(Phrase.of("backupjob.cli.afresh"), CommandFailure.USAGE);
+        }
         var run = new BackupExecution(invocation, content.settings(to), keep.policy());
         try (var cluster = open(run.settings(), invocation)) {
-            return dryRun
-                    ? run.dryRun(cluster)
-                    : run.recorded(
-                            run.job(cluster).journal(),
-                            false,
-                            recorder -> run.take(cluster, recorder));
+            if (dryRun) {
+                return run.dryRun(cluster);
+            }
+            var journal = run.job(cluster).journal();
+            if (afresh) {
+                journal.startAfresh(to);
+            }
+            return BackupExecution.recorded(
+                    journal.begin(to, run.settings().scope(), invocation.clock().instant()),
+                    recorder -> run.take(cluster, recorder));
         }
     }
 

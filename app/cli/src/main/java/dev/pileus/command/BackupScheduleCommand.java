@@ -13,12 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pileus backup schedule`: saves a cluster's backup set-up, and writes out the system's job.
+/// `pileus backup schedule`: saves one of a cluster's schedules, and writes out the system's job.
 @Command(
         name = "schedule",
         description = {
             "Sets up regular backups: writes a systemd timer, launchd job or Windows task, and prints how to enable it.",
-            "With --to, replaces the whole set-up. Without it, writes out the saved one again."
+            "With --to, adds a schedule, or replaces the one with that folder, projects and names. Without it, writes out a saved one again."
         })
 final class BackupScheduleCommand extends ConsoleCommand {
     @Mixin private final ConnectOptions connect = new ConnectOptions();
@@ -28,6 +28,13 @@ final class BackupScheduleCommand extends ConsoleCommand {
             paramLabel = "DIR",
             description = "the folder of the backups, which must exist")
     @Nullable Path to;
+
+    @Option(
+            names = "--name",
+            paramLabel = "SCHEDULE",
+            description =
+                    "the schedule to add, replace, write out or remove, if the cluster has several")
+    @Nullable String name;
 
     @Option(names = "--at", paramLabel = "HH:MM", description = "the time on this computer (02:00)")
     @Nullable String at;
@@ -44,25 +51,33 @@ final class BackupScheduleCommand extends ConsoleCommand {
     @Option(names = "--remove", description = "forget the set-up, and print how to disable the job")
     boolean remove;
 
+    @Option(
+            names = "--start-afresh",
+            description = "accept a folder that has lost the backups that were written to it")
+    boolean afresh;
+
     @Override
     protected int run(Invocation invocation) {
         var wanted = wanted();
+        var chosen = Optional.ofNullable(name);
         try (var cluster = connect.open(invocation)) {
             var job =
                     new BackupJob(invocation.directory(), cluster.connection(), invocation.clock());
             if (remove) {
-                print("backupjob.cli.removed", job.unschedule(), invocation);
+                print("backupjob.cli.removed", job.unschedule(chosen), invocation);
                 return 0;
             }
-            var setup = wanted.orElseGet(() -> job.journal().mountedSetup());
+            var journal = job.journal();
+            var setup =
+                    wanted.map(one -> chosen.map(one::named).orElseGet(() -> journal.withName(one)))
+                            .orElseGet(() -> journal.select(chosen));
+            if (afresh) {
+                journal.startAfresh(setup.path());
+            } else if (wanted.isEmpty()) {
+                setup.requireFolder();
+            }
             var written = job.schedule(setup, connect.target(), connect.passphraseFile());
-            invocation.println(
-                    Phrase.of(
-                            "backupjob.cli.saved",
-                            cluster.name(),
-                            setup.folder(),
-                            setup.schedule().words(),
-                            setup.retention().words()));
+            invocation.println(Phrase.of("backupjob.cli.saved", cluster.name(), setup.words()));
             print("backupjob.cli.files", written.files(), invocation);
             print("backupjob.cli.enable", written.enable(), invocation);
             print("backupjob.cli.trial", List.of(written.trial()), invocation);
@@ -75,7 +90,10 @@ final class BackupScheduleCommand extends ConsoleCommand {
     private Optional<BackupSetup> wanted() {
         boolean detailed =
                 at != null || on != null || content.isGiven() || !keep.policy().keepsAll();
-        if (to == null ? detailed : remove) {
+        if (name != null && !BackupSetup.isName(name)) {
+            throw new CommandFailure(Phrase.of("backupjob.cli.name"), CommandFailure.USAGE);
+        }
+        if ((to == null ? detailed : remove) || (afresh && remove)) {
             throw new CommandFailure(Phrase.of("backupjob.cli.options"), CommandFailure.USAGE);
         }
         var time =

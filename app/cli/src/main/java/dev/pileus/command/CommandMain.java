@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
+import dev.pileus.client.ThisProgram;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import dev.pileus.client.ThisProgram;
-import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +40,8 @@ public final class CommandMain {
         var line =
                 commandLine(
                         Subcommands.names().contains(first) ? List.of(first) : Subcommands.names());
-        line.registerConverter(Path.class, text -> path(text, environment)).setOut(environment.out())
+        line.registerConverter(Path.class, text -> path(text, environment))
+                .setOut(environment.out())
                 .setErr(environment.err())
                 .setParameterExceptionHandler((wrong, _) -> misused(wrong))
                 .setExecutionStrategy(parsed -> execute(parsed, environment));
@@ -82,7 +83,9 @@ public final class CommandMain {
         try {
             return Path.of(text);
         } catch (InvalidPathException invalid) {
-            throw new CommandLine.TypeConversionException(new Messages(environment.language(), environment.clock()).text(ErrorTexts.of(invalid)));
+            throw new CommandLine.TypeConversionException(
+                    new Messages(environment.language(), environment.clock())
+                            .text(ErrorTexts.of(invalid)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import java.nio.file.InvalidPathException;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
@@ -9,6 +8,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -69,7 +69,10 @@ public abstract class ConsoleCommand {
 
     private static Phrase words(Throwable fault) {
         return switch (fault) {
-            case ClientException _, TroubleException _, StepPlan.FailedException _, InvalidPathException _ ->
+            case ClientException _,
+                    TroubleException _,
+                    StepPlan.FailedException _,
+                    InvalidPathException _ ->
                     ErrorTexts.of(fault);
             case UncheckedIOException wrapped when wrapped.getCause() != null ->
                     words(wrapped.getCause());

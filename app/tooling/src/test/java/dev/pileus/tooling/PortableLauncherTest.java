@@ -1,6 +1,5 @@
 package dev.pileus.tooling;
 
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
@@ -11,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,14 +76,17 @@ class PortableLauncherTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only there does the locale decide on file names")
+    @EnabledOnOs(
+            value = OS.LINUX,
+            disabledReason = "Only there does the locale decide on file names")
     void choosesUtf8WhereThereIsNoLocale() throws IOException {
         installJava("25");
 
         assertThat(launch("backup").output().lines()).contains("locale C.UTF-8");
     }
 
-    @Test void aCheckWithoutJavaCouldNotCheck() {
+    @Test
+    void aCheckWithoutJavaCouldNotCheck() {
         assertThat(launch("check").exitCode()).isEqualTo(3);
     }
 

@@ -1,10 +1,10 @@
 package dev.pileus.model.change;
 
-import java.nio.file.InvalidPathException;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.internal.LoginTexts;
+import java.nio.file.InvalidPathException;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ public final class ErrorTexts {
             case PlanRunner.UnauthorizedException refused -> refused.reason();
             case ClientException failed -> new Phrase.Failed(reason(failed), request(failed));
             case InvalidPathException invalid -> PathTexts.of(invalid);
- default -> Phrase.verbatim(message(failure));
+            default -> Phrase.verbatim(message(failure));
         };
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.model.text.Phrase;
 import java.io.File;
 import java.nio.file.InvalidPathException;
+
 /// Explains why a text is not a path on this computer.
 final class PathTexts {
     private PathTexts() {}
@@ -14,11 +15,16 @@ final class PathTexts {
     static Phrase of(String path, String reason, String encoding, boolean windows) {
         boolean lost = windows ? path.contains("?") : path.chars().anyMatch(c -> c > 127);
         return lost && !encoding.equals("UTF-8")
-                ? Phrase.of(windows ? "filename.path.codePage" : "filename.path.locale", path, encoding)
+                ? Phrase.of(
+                        windows ? "filename.path.codePage" : "filename.path.locale", path, encoding)
                 : Phrase.of("filename.path.invalid", path, reason);
     }
 
     static Phrase of(InvalidPathException failure) {
-        return of(failure.getInput(), failure.getReason(), System.getProperty("sun.jnu.encoding", "UTF-8"), File.separatorChar == '\\');
+        return of(
+                failure.getInput(),
+                failure.getReason(),
+                System.getProperty("sun.jnu.encoding", "UTF-8"),
+                File.separatorChar == '\\');
     }
 }

@@ -3,10 +3,13 @@ package dev.pileus.model.health;
 import dev.pileus.model.backupjob.internal.BackupSetup;
 import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.backupjob.internal.RecordedRun;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Warns of an old, failed or incomplete backup, and of a schedule that does not run, once backups
-/// are set up on this computer.
+/// are set up on this computer. Notes what was last read while running.
 final class BackupsCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -17,51 +20,90 @@ final class BackupsCheck implements HealthCheck {
         var known = BackupStatus.of(run.image());
         known.flatMap(BackupStatus::fault).ifPresent(run::couldNotCheck);
         if (known.filter(BackupStatus::replaced).isPresent()) {
-            warn(
+            report(
                     run,
+                    Severity.WARNING,
                     "replaced",
                     Phrase.of("backupjob.health.replaced"),
                     Phrase.of("backupjob.health.replaced.evidence"),
                     "backupjob.health.setUp");
         }
-        var setup = known.flatMap(BackupStatus::setup);
-        if (setup.isPresent()) {
-            checkAge(run, known.orElseThrow(), setup.get());
-            checkRuns(run, known.orElseThrow(), setup.get());
-        } else {
+        var schedules = known.map(BackupStatus::schedules).orElse(List.of());
+        for (var status : schedules) {
+            var findings = new Findings(run, status.setup().orElseThrow(), schedules.size() > 1);
+            if (!findings.setup().isTest()) {
+                checkAge(findings, status);
+            }
+            checkRuns(findings, status);
+        }
+        known.ifPresent(status -> checkConsistency(run, status));
+        if (schedules.isEmpty()) {
             run.doesNotApply(
                     Phrase.of(
                             known.isPresent() ? "backupjob.notSetUp" : "backupjob.health.unread"));
         }
     }
 
-    private static void checkAge(CheckRun run, BackupStatus status, BackupSetup setup) {
+    /// Reports the findings of one schedule, with its name if there are several.
+    private record Findings(CheckRun run, BackupSetup setup, boolean named) {
+        void warn(String subject, Phrase headline, Phrase evidence, String advice) {
+            report(
+                    run,
+                    Severity.WARNING,
+                    setup.name().equals(BackupSetup.DEFAULT)
+                            ? subject
+                            : setup.name() + "/" + subject,
+                    named ? Phrase.of("backupjob.health.named", headline, setup.name()) : headline,
+                    evidence,
+                    advice);
+        }
+    }
+
+    private static void checkConsistency(CheckRun run, BackupStatus status) {
+        var live =
+                Stream.concat(Stream.of(status), status.further().stream())
+                        .flatMap(one -> one.inventory().readWhileRunning().stream())
+                        .distinct()
+                        .toList();
+        if (!live.isEmpty()) {
+            report(
+                    run,
+                    Severity.NOTE,
+                    "running",
+                    Phrase.of("backupjob.health.running", DataIdentity.names(live)),
+                    Phrase.of("backupjob.health.running.evidence"),
+                    "backup.capture.remedy");
+        }
+    }
+
+    private static void checkAge(Findings findings, BackupStatus status) {
+        var setup = findings.setup();
+        var now = findings.run().now();
         var last = status.lastBackup().map(RecordedRun::startedAt);
         if (status.inventory().unanswered().contains(setup.folder())) {
-            warn(
-                    run,
+            findings.warn(
                     "folder",
                     Phrase.of("backupjob.health.folder", setup.folder()),
                     Phrase.of("backupjob.health.folder.evidence"),
                     "backupjob.health.mount");
         } else if (last.isEmpty()) {
-            warn(
-                    run,
+            findings.warn(
                     "none",
                     Phrase.of("backupjob.health.none"),
                     Phrase.of("backupjob.health.none.evidence", setup.folder()),
                     "backupjob.health.run");
-        } else if (status.isOld(last.get(), run.now())) {
-            warn(
-                    run,
+        } else if (status.isOld(last.get(), now)) {
+            findings.warn(
                     "old",
-                    Phrase.of("backupjob.health.old", BackupStatus.age(last.get(), run.now())),
+                    Phrase.of("backupjob.health.old", BackupStatus.age(last.get(), now)),
                     Phrase.of("backupjob.health.due", setup.schedule().words()),
                     "backupjob.health.run");
         }
     }
 
-    private static void checkRuns(CheckRun run, BackupStatus status, BackupSetup setup) {
+    private static void checkRuns(Findings findings, BackupStatus status) {
+        var setup = findings.setup();
+        var now = findings.run().now();
         status.failure()
                 .ifPresent(failed -> {
                     var subject =
@@ -70,11 +112,10 @@ final class BackupsCheck implements HealthCheck {
                                 case INCOMPLETE -> "incomplete";
                                 case RUNNING, FAILED, KILLED -> "failed";
                             };
-                    warn(
-                            run,
+                    findings.warn(
                             subject,
                             Phrase.of(
-                                    "backupjob.health." + subject,
+                                    "backupjob.health." + (setup.isTest() ? "test" : subject),
                                     new Phrase.FullMoment(failed.startedAt())),
                             failed.reason(),
                             failed.scheduled() ? "backupjob.health.job" : "backupjob.health.run");
@@ -84,21 +125,29 @@ final class BackupsCheck implements HealthCheck {
                         .map(RecordedRun::startedAt)
                         .filter(status.setUpAt()::isBefore)
                         .orElse(status.setUpAt());
-        if (since.plus(setup.maximumAge()).isBefore(run.now())) {
-            warn(
-                    run,
+        if (since.plus(setup.maximumAge()).isBefore(now)) {
+            findings.warn(
                     "schedule",
-                    Phrase.of("backupjob.health.schedule", new Phrase.FullMoment(since)),
+                    Phrase.of(
+                            setup.isTest()
+                                    ? "backupjob.health.schedule.test"
+                                    : "backupjob.health.schedule",
+                            new Phrase.FullMoment(since)),
                     Phrase.of("backupjob.health.due", setup.schedule().words()),
                     "backupjob.health.enable");
         }
     }
 
     /// The released pages lack the view of backups, which the window opens for this check's code.
-    private static void warn(
-            CheckRun run, String subject, Phrase headline, Phrase evidence, String advice) {
+    private static void report(
+            CheckRun run,
+            Severity severity,
+            String subject,
+            Phrase headline,
+            Phrase evidence,
+            String advice) {
         run.found(
-                Severity.WARNING,
+                severity,
                 subject,
                 headline,
                 evidence,

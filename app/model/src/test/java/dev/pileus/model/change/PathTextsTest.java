@@ -1,9 +1,10 @@
 package dev.pileus.model.change;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static dev.pileus.model.retention.internal.ArchiveFixture.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PathTextsTest {
     @ParameterizedTest
@@ -13,7 +14,9 @@ class PathTextsTest {
         "D:/??,UTF-8,true,not a valid path: the reason",
         "D:/東京|,Cp1252,true,not a valid path: the reason"
     })
-    void blamesTheLocaleOnlyWhereItCanBeTheCause(String path, String encoding, boolean windows, String expected) {
-        assertThat(ENGLISH.text(PathTexts.of(path, "the reason", encoding, windows))).contains(path, expected);
+    void blamesTheLocaleOnlyWhereItCanBeTheCause(
+            String path, String encoding, boolean windows, String expected) {
+        assertThat(ENGLISH.text(PathTexts.of(path, "the reason", encoding, windows)))
+                .contains(path, expected);
     }
 }

@@ -225,7 +225,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                 () ->
                         await(
                                 Phrase.of("backups.setup.saving"),
-                                job::unschedule,
+                                () -> job.unschedule(Optional.empty()),
                                 commands -> show(new Page.Removed(commands)));
         fail(
                 new WizardError(

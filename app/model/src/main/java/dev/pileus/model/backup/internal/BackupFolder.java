@@ -100,7 +100,7 @@ public record BackupFolder(Path path) {
     /// Takes the lock of an existing folder, or fails at once. It is not reentrant.
     public Lock lock() {
         try {
-            var lock = new WriterLock(path.toRealPath().resolve(".pileus.lock"));
+            var lock = writerLock();
             if (!lock.acquire()) {
                 throw new FailedException(Phrase.of("backup.folder.locked", path.toString()));
             }
@@ -108,6 +108,22 @@ public record BackupFolder(Path path) {
         } catch (IOException e) {
             throw unwritable(e);
         }
+    }
+
+    /// Returns whether a run holds the lock; false if that cannot be told.
+    public boolean isLocked() {
+        try {
+            var lock = writerLock();
+            boolean free = lock.acquire();
+            lock.release();
+            return !free;
+        } catch (IOException unwritable) {
+            return false;
+        }
+    }
+
+    private WriterLock writerLock() throws IOException {
+        return new WriterLock(path.toRealPath().resolve(".pileus.lock"));
     }
 
     /// Writes the definitions, manifest and checksums of a backup whose archives are in

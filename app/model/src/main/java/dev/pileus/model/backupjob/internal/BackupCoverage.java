@@ -1,7 +1,6 @@
 package dev.pileus.model.backupjob.internal;
 
 import dev.pileus.model.backup.internal.BackupManifest;
-import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.DamageMark;
 import dev.pileus.model.change.internal.DataIdentity;
 import java.io.IOException;
@@ -24,16 +23,24 @@ import tools.jackson.core.JacksonException;
 /// @param last the newest complete backup of the wanted scope
 /// @param copies for each thing, the start of the newest backup that holds it
 /// @param unanswered the folders that hang, whose backups do not count
+/// @param readWhileRunning what was last copied so, in `last` or since
 public record BackupCoverage(
-        Optional<RecordedRun> last, Map<DataIdentity, Instant> copies, List<String> unanswered) {
-    static final BackupCoverage EMPTY = new BackupCoverage(Optional.empty(), Map.of(), List.of());
+        Optional<RecordedRun> last,
+        Map<DataIdentity, Instant> copies,
+        List<String> unanswered,
+        List<DataIdentity> readWhileRunning) {
+    static final BackupCoverage EMPTY =
+            new BackupCoverage(Optional.empty(), Map.of(), List.of(), List.of());
 
     public BackupCoverage {
         copies = Map.copyOf(copies);
         unanswered = List.copyOf(unanswered);
+        readWhileRunning = List.copyOf(readWhileRunning);
     }
 
-    static BackupCoverage take(JournalFile file, List<RecordedRun> runs, BackupScope scope) {
+    static BackupCoverage take(
+            JournalFile file, List<RecordedRun> runs, Optional<BackupSetup> setup) {
+        var live = new ArrayList<DataIdentity>();
         Optional<RecordedRun> last = Optional.empty();
         var copies = new HashMap<DataIdentity, Instant>();
         var unanswered = new ArrayList<String>();
@@ -44,14 +51,20 @@ public record BackupCoverage(
             boolean candidate =
                     last.isEmpty()
                             && run.result() == RecordedRun.Result.COMPLETE
-                            && run.covers(scope);
+                            && setup.map(one -> servesFor(one, run))
+                                    .orElse(run.scope().isEverything());
             try {
                 var wanted =
                         file.holdings(run.number()).stream()
                                 .filter(one -> candidate || !copies.containsKey(one.data()))
                                 .toList();
                 if ((candidate || !wanted.isEmpty()) && isIntact(run, wanted)) {
-                    wanted.forEach(one -> copies.putIfAbsent(one.data(), run.startedAt()));
+                    for (var one : wanted) {
+                        boolean newest = copies.putIfAbsent(one.data(), run.startedAt()) == null;
+                        if (newest && last.isEmpty() && one.readWhileRunning()) {
+                            live.add(one.data());
+                        }
+                    }
                     last = candidate ? Optional.of(run) : last;
                 }
             } catch (TimeoutException | InvalidPathException unusable) {
@@ -60,7 +73,13 @@ public record BackupCoverage(
                 // A backup of unknown content does not count.
             }
         }
-        return new BackupCoverage(last, copies, unanswered);
+        return new BackupCoverage(last, copies, unanswered, live);
+    }
+
+    /// A run by hand makes up for a schedule, but not another schedule's run into another folder.
+    private static boolean servesFor(BackupSetup setup, RecordedRun run) {
+        return run.covers(setup.scope())
+                && (!run.scheduled() || run.isOf(setup) || run.folder().equals(setup.folder()));
     }
 
     private static boolean isIntact(RecordedRun run, List<JournalFile.Holding> wanted)

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The backups of an open cluster: runs that record themselves, retention and the schedule. Methods
 /// block, and throw a [FailedException] with a text for the user.
@@ -89,7 +90,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                 settings,
                 policy,
                 journal,
-                () -> journal.begin(settings.folder(), settings.scope(), false, clock.instant()));
+                () -> journal.begin(settings.folder(), settings.scope(), clock.instant()));
     }
 
     /// Prepares a run whose recording has begun.
@@ -105,6 +106,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
             BackupJournal journal,
             Supplier<RunRecorder> recording) {
         journal.journals().requireMounted(settings.folder());
+        new FolderHistory(journal, settings.folder()).requireBackups();
         var plan = BackupPlan.prepare(connection, settings, clock);
         var retention = retention(settings.folder(), policy, journal);
         var forecast =
@@ -135,13 +137,10 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                 backup -> Optional.of(owners.of(backup)).filter(journal.id()::equals));
     }
 
-    /// Saves the set-up, and writes the files for this system's scheduler. Enables nothing, and
-    /// keeps the saved compression.
+    /// Saves a schedule under its name, and writes the files for this system's scheduler. Enables
+    /// nothing.
     public ScheduleInstructions schedule(BackupSetup setup) {
-        return schedule(
-                journal().setup().map(setup::compressedLike).orElse(setup),
-                Optional.empty(),
-                Optional.empty());
+        return schedule(setup, Optional.empty(), Optional.empty());
     }
 
     /// Does the same for a command line.
@@ -154,11 +153,12 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         }
         var journal = journal();
         var process = ClientEnvironment.real();
-        var scheduler = scheduler(journal);
+        var scheduler = scheduler(journal, setup.name());
         var command =
                 JobCommand.of(
                         JobCommand.launcher(process.system()),
                         journal.id(),
+                        setup.name(),
                         configuration,
                         process);
         var files =
@@ -175,6 +175,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                     });
         }
         var earlier = journal.predecessor();
+        var replaced = journal.schedule(setup.name());
         try {
             var access =
                     JobAccess.of(
@@ -183,9 +184,10 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                             typed,
                             passphraseFile
                                     .map(file -> file.toAbsolutePath().toString())
-                                    .or(() -> journal.access().flatMap(JobAccess::passphraseFile)));
-            journal.save(setup, clock.instant());
-            journal.change(content -> content.withAccess(access));
+                                    .or(() ->
+                                            replaced.flatMap(SavedSchedule::access)
+                                                    .flatMap(JobAccess::passphraseFile)));
+            journal.save(setup, Optional.of(access), clock.instant());
             for (var file : files.entrySet()) {
                 // Creates the file for its owner alone, since a proxy's URL may hold a password.
                 AtomicFile.write(file.getKey(), "");
@@ -197,7 +199,23 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                     cautions.add(
                             Remark.caution(
                                     "backupjob.earlier",
-                                    String.join("; ", scheduler(one).disable()))));
+                                    one.schedules().stream()
+                                            .flatMap(old ->
+                                                    scheduler(one, old.name()).disable().stream())
+                                            .collect(Collectors.joining("; ")))));
+            replaced.map(SavedSchedule::setup)
+                    .filter(old -> !old.equals(setup))
+                    .ifPresent(old ->
+                            cautions.add(
+                                    Remark.caution("backupjob.schedule.replaced", old.words())));
+            var all = journal.schedules().stream().map(SavedSchedule::setup).toList();
+            if (all.size() > 1) {
+                cautions.add(
+                        Remark.neutral(
+                                "backupjob.schedule.several",
+                                all.size(),
+                                BackupJournal.lines(all)));
+            }
             cautions.add(scheduler.limits());
             return new ScheduleInstructions(
                     List.copyOf(files.keySet()),
@@ -210,18 +228,22 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         }
     }
 
-    /// Forgets the set-up of this cluster, or else of the one that the connection used to lead to.
-    /// Returns the commands that disable its schedule.
-    public List<String> unschedule() {
+    /// Forgets a schedule of this cluster, or else of the one that the connection used to lead to.
+    /// Returns the commands that disable it.
+    ///
+    /// @param name may be empty if there is only one
+    public List<String> unschedule(Optional<String> name) {
         var own = journal();
         var journal = own.predecessor().orElse(own);
-        var _ = journal.requireSetup();
-        journal.removeSetup();
-        return scheduler(journal).disable();
+        var setup = journal.select(name);
+        journal.remove(setup.name());
+        return scheduler(journal, setup.name()).disable();
     }
 
-    private static SystemScheduler scheduler(BackupJournal journal) {
+    private static SystemScheduler scheduler(BackupJournal journal, String name) {
         return SystemScheduler.of(
-                ClientEnvironment.real().system(), journal.id(), journal.file().directory());
+                ClientEnvironment.real().system(),
+                name.equals(BackupSetup.DEFAULT) ? journal.id() : journal.id() + "-" + name,
+                journal.file().directory());
     }
 }

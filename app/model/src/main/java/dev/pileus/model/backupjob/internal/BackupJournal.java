@@ -10,11 +10,14 @@ import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// The backup set-up of one cluster and the outcomes of its runs, which the window and the command
-/// line share. Methods block, and throw a [FailedException] with a text for the user. Thread-safe.
+/// The schedules of one cluster and the outcomes of its runs, which the window and the command line
+/// share. Methods block, and throw a [FailedException] with a text for the user. Thread-safe.
 public final class BackupJournal {
     private final BackupJournals journals;
     private final JournalFile file;
@@ -31,47 +34,134 @@ public final class BackupJournal {
         return file.id();
     }
 
+    public List<SavedSchedule> schedules() {
+        return file.read().map(Content::schedules).orElse(List.of());
+    }
+
+    public Optional<SavedSchedule> schedule(String name) {
+        return schedules().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    /// Returns the first schedule of backups.
     public Optional<BackupSetup> setup() {
-        return file.read().flatMap(Content::setup);
+        return schedules().stream()
+                .map(SavedSchedule::setup)
+                .filter(one -> !one.isTest())
+                .findFirst();
     }
 
     public BackupSetup requireSetup() {
         return setup().orElseThrow(() -> new FailedException(Phrase.of("backupjob.notSetUp")));
     }
 
-    /// Returns the set-up, or fails if its folder is gone.
-    public BackupSetup mountedSetup() {
-        var setup = requireSetup();
-        setup.requireFolder();
-        return setup;
+    /// Returns the schedule of a name, or without a name the only one.
+    public BackupSetup select(Optional<String> name) {
+        var all = schedules().stream().map(SavedSchedule::setup).toList();
+        var found = all.stream().filter(one -> name.map(one.name()::equals).orElse(true)).toList();
+        if (found.size() != 1) {
+            throw new FailedException(
+                    all.isEmpty()
+                            ? Phrase.of("backupjob.notSetUp")
+                            : Phrase.of("backupjob.choose", lines(all)));
+        }
+        return found.getFirst();
     }
 
-    /// Returns how scheduled runs connect.
-    public Optional<JobAccess> access() {
-        return file.read().flatMap(Content::access);
+    /// Gives a set-up the name of the schedule that does the same with the same folder, which it
+    /// will thus replace, or else a free name.
+    public BackupSetup withName(BackupSetup setup) {
+        return setup.named(
+                schedules().stream()
+                        .map(SavedSchedule::setup)
+                        .filter(one ->
+                                one.folder().equals(setup.folder())
+                                        && one.scope().equals(setup.scope())
+                                        && one.test().equals(setup.test()))
+                        .map(BackupSetup::name)
+                        .findFirst()
+                        .orElseGet(() -> freeName(setup.name())));
     }
 
-    /// Saves the set-up, and marks its folder, which must exist.
+    /// Returns a name, or if it is in use the lowest free number from 2.
+    public String freeName(String wanted) {
+        return Stream.concat(Stream.of(wanted), Stream.iterate(2, n -> n + 1).map(String::valueOf))
+                .filter(name -> schedule(name).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Saves a schedule in the place of the one of its name, and marks its folder, which must
+    /// exist.
     public void save(BackupSetup setup, Instant now) {
-        setup.markFolder();
-        change(content ->
-                content.withSetup(
-                        Optional.of(setup), content.setup().isPresent() ? content.setUpAt() : now));
+        save(setup, Optional.empty(), now);
     }
 
-    /// Forgets the set-up, and keeps the backups.
-    public void removeSetup() {
-        change(content -> content.withSetup(Optional.empty(), Instant.EPOCH));
+    void save(BackupSetup setup, Optional<JobAccess> access, Instant now) {
+        if (!setup.isTest()) {
+            requireOneRetention(setup);
+            new FolderHistory(this, setup.path()).requireBackups();
+        }
+        setup.markFolder();
+        change(content -> {
+            var all = new LinkedHashMap<String, SavedSchedule>();
+            content.schedules().forEach(one -> all.put(one.name(), one));
+            all.merge(
+                    setup.name(),
+                    new SavedSchedule(setup, access, now),
+                    (old, _) -> new SavedSchedule(setup, access.or(old::access), old.setUpAt()));
+            return content.withSchedules(all.values());
+        });
+    }
+
+    /// Retention applies to all of a cluster's backups in a folder, so that one schedule would
+    /// delete what another is to keep.
+    private void requireOneRetention(BackupSetup setup) {
+        for (var other : schedules().stream().map(SavedSchedule::setup).toList()) {
+            if (!other.isTest()
+                    && !other.name().equals(setup.name())
+                    && other.folder().equals(setup.folder())
+                    && !other.retention().equals(setup.retention())) {
+                throw new FailedException(
+                        Phrase.of(
+                                "backupjob.folder.shared",
+                                other.name(),
+                                other.folder(),
+                                other.retention().words()));
+            }
+        }
+    }
+
+    /// Forgets a schedule, and keeps its backups.
+    void remove(String name) {
+        change(content ->
+                content.withSchedules(
+                        content.schedules().stream()
+                                .filter(one -> !one.name().equals(name))
+                                .toList()));
+    }
+
+    /// Returns whether a folder holds none of the backups that were written to it.
+    public boolean hasLostBackups(Path folder) {
+        return new FolderHistory(this, folder).isLost();
+    }
+
+    /// Accepts a folder that has lost its backups, by forgetting them.
+    public void startAfresh(Path folder) {
+        new FolderHistory(this, folder).forgetLost();
+    }
+
+    static Phrase lines(List<BackupSetup> setups) {
+        return new Phrase.Joined("\n", setups.stream().map(BackupSetup::words).toList());
     }
 
     /// Returns the journal with a set-up that this connection used to lead to, if this one has
     /// none.
     public Optional<BackupJournal> predecessor() {
-        return setup().isPresent()
+        return !schedules().isEmpty()
                 ? Optional.empty()
                 : journals.all(_ -> {}).stream()
                         .filter(one ->
-                                one.cluster.sharesConnection(cluster) && one.setup().isPresent())
+                                one.cluster.sharesConnection(cluster) && !one.schedules().isEmpty())
                         .findFirst();
     }
 
@@ -81,30 +171,57 @@ public final class BackupJournal {
         try {
             var content = current();
             var faults = new ArrayList<Phrase>();
-            if (content.setup().isEmpty()) {
+            if (content.schedules().isEmpty()) {
                 // An unreadable journal may be this cluster's.
                 var _ = journals.all(faults::add);
             }
-            return new BackupStatus(
-                    content.setup(),
-                    content.setUpAt(),
-                    content.runs(),
-                    BackupCoverage.take(file, content.runs(), BackupStatus.scope(content.setup())),
-                    predecessor().isPresent(),
-                    faults.stream().findFirst());
+            var first =
+                    content.schedules().stream().filter(one -> !one.setup().isTest()).findFirst();
+            var further =
+                    content.schedules().stream()
+                            .map(Optional::of)
+                            .filter(one -> !one.equals(first))
+                            .map(one -> status(one, content, List.of(), List.of()))
+                            .toList();
+            return status(first, content, faults, further);
         } catch (FailedException e) {
             return BackupStatus.unknown(e.words());
         }
     }
 
-    /// Records the start of a run. Closing the result without an outcome records it as killed.
-    public RunRecorder begin(Path folder, BackupScope scope, boolean scheduled, Instant now) {
-        return new RunRecorder(this, folder, scope, scheduled, now);
+    private BackupStatus status(
+            Optional<SavedSchedule> schedule,
+            Content content,
+            List<Phrase> faults,
+            List<BackupStatus> further) {
+        var setup = schedule.map(SavedSchedule::setup);
+        return new BackupStatus(
+                setup,
+                schedule.map(SavedSchedule::setUpAt).orElse(Instant.EPOCH),
+                content.runs(),
+                setup.filter(BackupSetup::isTest).isPresent()
+                        ? BackupCoverage.EMPTY
+                        : BackupCoverage.take(file, content.runs(), setup),
+                predecessor().isPresent(),
+                faults.stream().findFirst(),
+                further);
+    }
+
+    /// Records the start of a run by hand. Closing the result without an outcome records it as
+    /// killed.
+    public RunRecorder begin(Path folder, BackupScope scope, Instant now) {
+        return new RunRecorder(
+                this, folder.toAbsolutePath().normalize().toString(), scope, Optional.empty(), now);
+    }
+
+    /// Does the same for a scheduled run.
+    public RunRecorder begin(BackupSetup setup, Instant now) {
+        return new RunRecorder(this, setup.folder(), setup.scope(), Optional.of(setup.name()), now);
     }
 
     /// Records a run by hand that has failed before it began.
     public void recordFailure(BackupSettings settings, Phrase reason, Instant now) {
-        try (var recorder = begin(settings.folder(), settings.scope(), false, now)) {
+        try (var recorder = begin(settings.folder(), settings.scope(), now)) {
             recorder.failed(reason);
         }
     }

@@ -78,7 +78,8 @@ public record BackupJournals(Path configuration) {
     /// Fails if a folder is that of a set-up, and its disk is not mounted.
     void requireMounted(Path backups) {
         all(_ -> {}).stream()
-                .flatMap(journal -> journal.setup().stream())
+                .flatMap(journal -> journal.schedules().stream())
+                .map(SavedSchedule::setup)
                 .filter(setup -> setup.folder().equals(backups.normalize().toString()))
                 .forEach(BackupSetup::requireFolder);
     }

@@ -1,7 +1,9 @@
 package dev.pileus.model.backupjob.internal;
 
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backup.internal.OwnerFiles;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
@@ -11,23 +13,45 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How a cluster is backed up from this computer.
+/// One schedule of a cluster on this computer: of its backups, or of tests of backups on it.
 ///
 /// @param folder an absolute path; a text, since the locale may not allow it as a `Path`
+/// @param name unique within the cluster, and part of the name of the system's job
+/// @param test the further arguments of `backup test`; empty for a schedule of backups
 public record BackupSetup(
         String folder,
         BackupScope scope,
         String compression,
         RetentionPolicy retention,
-        BackupSchedule schedule) {
+        BackupSchedule schedule,
+        Consistency consistency,
+        String name,
+        Optional<List<String>> test) {
+    /// The name of a cluster's first schedule, and of the only one in a journal of version 1.
+    public static final String DEFAULT = "default";
+
     /// Tells the folder from the empty mount point that an unmounted disk leaves.
     private static final String MARKER = ".pileus-backups";
 
     public BackupSetup {
         Stream.of(folder, scope, compression, retention, schedule).forEach(Objects::requireNonNull);
+        consistency = Objects.requireNonNullElse(consistency, Consistency.DEFAULT);
+        name = Objects.requireNonNullElse(name, DEFAULT);
+        test = test.map(List::copyOf);
+        if (!isName(name)) {
+            throw new IllegalArgumentException("Not the name of a schedule: " + name);
+        }
+    }
+
+    /// Returns whether a text can be part of a file name and command line on every system.
+    public static boolean isName(String text) {
+        return text.matches("[a-z0-9][a-z0-9-]{0,31}");
     }
 
     public static BackupSetup of(
@@ -42,15 +66,56 @@ public record BackupSetup(
                 settings.scope(),
                 settings.compression(),
                 retention,
-                schedule);
+                schedule,
+                settings.consistency(),
+                DEFAULT,
+                Optional.empty());
+    }
+
+    public static BackupSetup ofTest(Path folder, List<String> arguments, BackupSchedule schedule) {
+        return new BackupSetup(
+                folder.toAbsolutePath().normalize().toString(),
+                BackupScope.EVERYTHING,
+                "",
+                RetentionPolicy.KEEP_ALL,
+                schedule,
+                Consistency.DEFAULT,
+                "test",
+                Optional.of(arguments));
+    }
+
+    public BackupSetup named(String other) {
+        return new BackupSetup(
+                folder, scope, compression, retention, schedule, consistency, other, test);
     }
 
     public BackupSettings settings() {
-        return new BackupSettings(path(), scope, compression);
+        return new BackupSettings(path(), scope, compression, consistency);
     }
 
-    BackupSetup compressedLike(BackupSetup other) {
-        return new BackupSetup(folder, scope, other.compression, retention, schedule);
+    public boolean isTest() {
+        return test.isPresent();
+    }
+
+    /// Returns the name, and what is done when.
+    public Phrase words() {
+        return isTest()
+                ? Phrase.of(
+                        "backupjob.describe.test",
+                        name,
+                        folder,
+                        schedule.words(),
+                        test.orElseThrow().stream()
+                                .map(word -> " " + ShellWords.quotedIfNeeded(word))
+                                .collect(Collectors.joining()))
+                : Phrase.of(
+                        "backupjob.describe",
+                        name,
+                        folder,
+                        schedule.words(),
+                        scope.words(),
+                        retention.words(),
+                        consistency.mode().id());
     }
 
     public Path path() {
@@ -67,15 +132,22 @@ public record BackupSetup(
             throw new FailedException(Phrase.of("backupjob.folder.missing", folder));
         }
         try {
-            OwnerFiles.touch(path().resolve(MARKER));
+            if (!isTest()) {
+                OwnerFiles.touch(path().resolve(MARKER));
+            }
         } catch (IOException e) {
             throw new FailedException(
                     Phrase.of("backup.folder.unwritable", folder, ArchiveTransfer.reason(e)));
         }
     }
 
-    void requireFolder() {
-        if (!Files.exists(path().resolve(MARKER))) {
+    boolean isMarked() {
+        return Files.exists(path().resolve(MARKER));
+    }
+
+    /// Fails if the disk of a schedule of backups is not mounted.
+    public void requireFolder() {
+        if (!isTest() && !isMarked()) {
             throw new FailedException(Phrase.of("backupjob.folder.gone", folder, MARKER));
         }
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.backupjob.internal;
 
-import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.store.ClusterImage;
@@ -17,18 +16,22 @@ import java.util.stream.Stream;
 /// What this computer knows about the backups of a cluster. Travels with a `ClusterImage` as an
 /// observation.
 ///
+/// @param setup the first schedule of backups, which the methods refer to
 /// @param runs newest first
 /// @param replaced whether the connection has a set-up for a cluster that it no longer leads to
 /// @param fault why the journal cannot be read
+/// @param further the same for each other schedule
 public record BackupStatus(
         Optional<BackupSetup> setup,
         Instant setUpAt,
         List<RecordedRun> runs,
         BackupCoverage inventory,
         boolean replaced,
-        Optional<Phrase> fault) {
+        Optional<Phrase> fault,
+        List<BackupStatus> further) {
     public BackupStatus {
         runs = List.copyOf(runs);
+        further = List.copyOf(further);
     }
 
     static BackupStatus unknown(Phrase reason) {
@@ -38,7 +41,8 @@ public record BackupStatus(
                 List.of(),
                 BackupCoverage.EMPTY,
                 false,
-                Optional.of(reason));
+                Optional.of(reason),
+                List.of());
     }
 
     public static Optional<BackupStatus> of(ClusterImage image) {
@@ -56,8 +60,11 @@ public record BackupStatus(
                         .status());
     }
 
-    static BackupScope scope(Optional<BackupSetup> setup) {
-        return setup.map(BackupSetup::scope).orElse(BackupScope.EVERYTHING);
+    /// Returns one status for each schedule, each with its set-up.
+    public List<BackupStatus> schedules() {
+        return Stream.concat(Stream.of(this), further.stream())
+                .filter(one -> one.setup.isPresent())
+                .toList();
     }
 
     /// Returns the newest complete backup of everything that is set up (without a set-up, of the
@@ -78,7 +85,7 @@ public record BackupStatus(
                 runs.stream().filter(run -> run.result() != RecordedRun.Result.RUNNING).toList();
         return Stream.concat(
                         ended.stream().filter(this::isOfSchedule).limit(1),
-                        ended.stream().filter(run -> run.covers(scope(setup))).limit(1))
+                        ended.stream().filter(this::isComparable).limit(1))
                 .filter(run ->
                         run.result() != RecordedRun.Result.COMPLETE || !run.problem().isEmpty())
                 .findFirst();
@@ -102,6 +109,14 @@ public record BackupStatus(
     }
 
     private boolean isOfSchedule(RecordedRun run) {
-        return run.scheduled() && setup.isPresent();
+        return setup.filter(run::isOf).isPresent();
+    }
+
+    private boolean isComparable(RecordedRun run) {
+        if (run.scheduled()) {
+            return isOfSchedule(run);
+        }
+        return setup.map(one -> !one.isTest() && run.covers(one.scope()))
+                .orElse(run.scope().isEverything());
     }
 }

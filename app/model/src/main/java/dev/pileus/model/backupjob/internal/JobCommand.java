@@ -7,6 +7,7 @@ import dev.pileus.model.text.Phrase;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,8 @@ record JobCommand(List<String> words, Map<String, String> variables) {
                 });
     }
 
-    static JobCommand of(Path launcher, String id, Path configuration, ClientEnvironment process) {
+    static JobCommand of(
+            Path launcher, String id, String name, Path configuration, ClientEnvironment process) {
         var variables = new TreeMap<String, String>();
         variables.put("JAVA_HOME", System.getProperty("java.home"));
         variables.putAll(process.environment());
@@ -44,9 +46,19 @@ record JobCommand(List<String> words, Map<String, String> variables) {
             // The JVM encodes file names by the locale.
             variables.put("LC_ALL", "C.UTF-8");
         }
-        return new JobCommand(
-                List.of(launcher.toString(), "backup", "job", id, "--wait", SECONDS_TO_CONNECT),
-                variables);
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                launcher.toString(),
+                                "backup",
+                                "job",
+                                id,
+                                "--wait",
+                                SECONDS_TO_CONNECT));
+        if (!name.equals(BackupSetup.DEFAULT)) {
+            words.addAll(List.of("--name", name));
+        }
+        return new JobCommand(words, variables);
     }
 
     /// Returns the script that starts this installation: the one that has named itself, or else the

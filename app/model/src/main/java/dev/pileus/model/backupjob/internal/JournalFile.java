@@ -2,6 +2,7 @@ package dev.pileus.model.backupjob.internal;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
@@ -14,61 +15,53 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The files of one cluster's [BackupJournal]: `journal.json`, and for run N the list of its
 /// archives in `N.json` and, while it runs, the lock `N.lock`.
 record JournalFile(Path directory) {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final Retry WHILE_LOCKED =
             Retry.every(Duration.ofMillis(20)).within(Duration.ofSeconds(10)).uninterruptibly();
 
     /// The content of `journal.json`.
     ///
-    /// @param setUpAt when the backups were first set up
     /// @param runs newest first
-    record Content(
-            int version,
-            ClusterTraits cluster,
-            Optional<BackupSetup> setup,
-            Optional<JobAccess> access,
-            Instant setUpAt,
-            List<RecordedRun> runs) {
+    record Content(ClusterTraits cluster, List<SavedSchedule> schedules, List<RecordedRun> runs) {
         Content {
-            Stream.of(cluster, setup, setUpAt).forEach(Objects::requireNonNull);
+            Objects.requireNonNull(cluster, "cluster");
+            schedules = List.copyOf(schedules);
             runs = List.copyOf(runs);
         }
 
         static Content empty(ClusterTraits cluster) {
-            return new Content(
-                    VERSION, cluster, Optional.empty(), Optional.empty(), Instant.EPOCH, List.of());
+            return new Content(cluster, List.of(), List.of());
         }
 
         Content seenAs(ClusterTraits now) {
-            return new Content(version, cluster.updatedBy(now), setup, access, setUpAt, runs);
+            return new Content(cluster.updatedBy(now), schedules, runs);
         }
 
-        Content withSetup(Optional<BackupSetup> other, Instant since) {
-            return new Content(version, cluster, other, access, since, runs);
-        }
-
-        Content withAccess(JobAccess other) {
-            return new Content(version, cluster, setup, Optional.of(other), setUpAt, runs);
+        Content withSchedules(Collection<SavedSchedule> others) {
+            return new Content(cluster, List.copyOf(others), runs);
         }
 
         Content withRuns(List<RecordedRun> others) {
-            return new Content(version, cluster, setup, access, setUpAt, others);
+            return new Content(cluster, schedules, others);
         }
     }
 
     /// A file of a backup, and one thing that it holds.
-    record Holding(DataIdentity data, String file, long bytes) {}
+    ///
+    /// @param readWhileRunning false also if the run was of a release that did not record it
+    record Holding(DataIdentity data, String file, long bytes, boolean readWhileRunning) {}
 
     String id() {
         return String.valueOf(directory.getFileName());
@@ -84,13 +77,18 @@ record JournalFile(Path directory) {
         try {
             var tree = Json.mapper().readTree(Files.readAllBytes(path()));
             int version = tree.path("version").asInt(0);
-            if (version != VERSION) {
+            if (version < 1 || version > VERSION) {
                 throw new FailedException(
                         Phrase.of(
                                 version > VERSION
                                         ? "backupjob.file.newer"
                                         : "backupjob.file.damaged",
                                 path().toString()));
+            }
+            if (version == 1 && tree instanceof ObjectNode fields) {
+                var only = fields.deepCopy().retain("setup", "access", "set_up_at");
+                fields.putArray("schedules")
+                        .addAll(only.hasNonNull("setup") ? List.of(only) : List.of());
             }
             return Optional.of(Json.mapper().treeToValue(tree, Content.class));
         } catch (NoSuchFileException none) {
@@ -112,7 +110,7 @@ record JournalFile(Path directory) {
             var before = read().orElse(Content.empty(cluster));
             var after = change.apply(before);
             if (!after.equals(before)) {
-                AtomicFile.write(path(), Json.mapper().valueToTree(after).toPrettyString() + "\n");
+                AtomicFile.write(path(), tree(after).toPrettyString() + "\n");
                 deleteUnused(before, after);
                 BackupWatch.refreshAll();
             }
@@ -122,6 +120,25 @@ record JournalFile(Path directory) {
         } finally {
             lock.release();
         }
+    }
+
+    /// Uses version 1, with its one schedule at the top level, where that loses nothing: a timer
+    /// may still start an earlier release.
+    private static ObjectNode tree(Content content) {
+        boolean plain =
+                content.schedules().stream()
+                        .map(SavedSchedule::setup)
+                        .allMatch(one ->
+                                one.name().equals(BackupSetup.DEFAULT)
+                                        && !one.isTest()
+                                        && one.consistency().equals(Consistency.DEFAULT));
+        var tree = Json.mapper().createObjectNode().put("version", plain ? 1 : VERSION);
+        tree.setAll(Json.mapper().<ObjectNode>valueToTree(content));
+        if (plain) {
+            tree.putNull("setup").putNull("access").put("set_up_at", Instant.EPOCH.toString());
+            tree.remove("schedules").forEach(only -> tree.setAll((ObjectNode) only));
+        }
+        return tree;
     }
 
     private void deleteUnused(Content before, Content after) throws IOException {

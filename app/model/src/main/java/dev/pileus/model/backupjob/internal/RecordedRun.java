@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// One attempt to take a backup.
+/// One attempt to take a backup, or a scheduled test of one.
 ///
 /// @param number counts a cluster's runs, and so orders them whatever the clock did
 /// @param scheduled whether the operating system's schedule started it
+/// @param schedule the name of that schedule
 /// @param backup the name of the backup within the folder; empty if there is none
 /// @param problem what went wrong, by language code; after a complete run, with the retention
 public record RecordedRun(
@@ -28,6 +29,7 @@ public record RecordedRun(
         String folder,
         BackupScope scope,
         boolean scheduled,
+        String schedule,
         Result result,
         String backup,
         Map<String, String> problem) {
@@ -47,6 +49,7 @@ public record RecordedRun(
 
     public RecordedRun {
         Stream.of(startedAt, folder, scope, result, backup).forEach(Objects::requireNonNull);
+        schedule = Objects.requireNonNullElse(schedule, BackupSetup.DEFAULT);
         problem = Map.copyOf(problem);
     }
 
@@ -67,7 +70,17 @@ public record RecordedRun(
     }
 
     RecordedRun numbered(long other) {
-        return new RecordedRun(other, startedAt, folder, scope, scheduled, result, backup, problem);
+        return new RecordedRun(
+                other, startedAt, folder, scope, scheduled, schedule, result, backup, problem);
+    }
+
+    RecordedRun withoutBackup() {
+        return new RecordedRun(
+                number, startedAt, folder, scope, scheduled, schedule, result, "", problem);
+    }
+
+    boolean isOf(BackupSetup setup) {
+        return scheduled && schedule.equals(setup.name());
     }
 
     RecordedRun ended(Result how, String written, Optional<Phrase> why) {
@@ -79,7 +92,8 @@ public record RecordedRun(
                             new Messages(language, Clock.fixed(startedAt, ZoneId.systemDefault()))
                                     .text(text)));
         }
-        return new RecordedRun(number, startedAt, folder, scope, scheduled, how, written, texts);
+        return new RecordedRun(
+                number, startedAt, folder, scope, scheduled, schedule, how, written, texts);
     }
 
     /// A function with value equality, so that an unchanged finding is not drawn again.

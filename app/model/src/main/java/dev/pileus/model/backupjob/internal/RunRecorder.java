@@ -35,15 +35,20 @@ public final class RunRecorder implements AutoCloseable {
     private Optional<Phrase> fault = Optional.empty();
 
     RunRecorder(
-            BackupJournal journal, Path folder, BackupScope scope, boolean scheduled, Instant now) {
+            BackupJournal journal,
+            String folder,
+            BackupScope scope,
+            Optional<String> schedule,
+            Instant now) {
         this.journal = journal;
         run =
                 new RecordedRun(
                         0,
                         now,
-                        folder.toAbsolutePath().normalize().toString(),
+                        folder,
                         scope,
-                        scheduled,
+                        schedule.isPresent(),
+                        schedule.orElse(""),
                         Result.RUNNING,
                         "",
                         Map.of());
@@ -74,7 +79,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /// Checks that the cluster which has answered is that of the run, and from then on records its
     /// present certificates.
-    void confirm(BackupJournal connected) {
+    public void confirm(BackupJournal connected) {
         if (!connected.id().equals(journal.id())) {
             throw new FailedException(Phrase.of("backupjob.replaced"));
         }
@@ -109,6 +114,11 @@ public final class RunRecorder implements AutoCloseable {
                 deleted);
     }
 
+    /// Records a test that has passed.
+    public void passed() {
+        attempt(() -> end(run.ended(Result.COMPLETE, "", Optional.empty()), Set.of()));
+    }
+
     /// Records a failure, unless one is recorded. A backup that was written still counts.
     public void failed(Phrase reason) {
         if (run.problem().isEmpty()) {
@@ -133,7 +143,10 @@ public final class RunRecorder implements AutoCloseable {
             var kept = new ArrayList<RecordedRun>();
             for (var one : content.runs()) {
                 boolean recent =
-                        counts.merge(List.of(one.scope(), one.scheduled()), 1, Integer::sum)
+                        counts.merge(
+                                        List.of(one.scope(), one.scheduled() ? one.schedule() : ""),
+                                        1,
+                                        Integer::sum)
                                 <= REMEMBERED;
                 if (one.number() == ended.number()) {
                     kept.add(ended);
@@ -160,8 +173,12 @@ public final class RunRecorder implements AutoCloseable {
         return Stream.concat(
                         backup.items().stream()
                                 .map(item ->
-                                        new Holding(item.identity(), item.file(), item.bytes())),
-                        defined.map(data -> new Holding(data, BackupDefinitions.FILE, size)))
+                                        new Holding(
+                                                item.identity(),
+                                                item.file(),
+                                                item.bytes(),
+                                                !item.capture().isOneMoment())),
+                        defined.map(data -> new Holding(data, BackupDefinitions.FILE, size, false)))
                 .toList();
     }
 }

@@ -10,10 +10,10 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 
-/// The job of one cluster, in the terms of an operating system's scheduler. Writes and runs
+/// The job of one schedule, in the terms of an operating system's scheduler. Writes and runs
 /// nothing.
 interface SystemScheduler {
-    /// Returns the job of the cluster with a journal's ID, whose files go into `folder`.
+    /// Returns the job with the ID of a journal and schedule, whose files go into `folder`.
     static SystemScheduler of(OperatingSystem system, String id, Path folder) {
         return switch (system) {
             case LINUX ->

@@ -7,9 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.Json;
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.BackupManifest;
 import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backup.internal.BackupVerifier;
+import dev.pileus.model.backup.internal.Capture;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthSurvey;
@@ -20,6 +27,7 @@ import dev.pileus.model.retention.internal.ArchiveFixture;
 import dev.pileus.model.retention.internal.RetentionPolicy;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +78,7 @@ class BackupJournalTest {
 
     @Test
     void aScheduledRunLearnsANewCertificateAndRefusesAnotherCluster() throws IOException {
-        try (var recorder = journal.begin(folder, BackupScope.EVERYTHING, true, NOW)) {
+        try (var recorder = journal.begin(journal.requireSetup(), NOW)) {
             assertThatThrownBy(() -> recorder.confirm(open("other", "x")))
                     .hasMessageContaining("replaced");
             recorder.confirm(open("new", "m1", "m2", "m3"));
@@ -94,6 +102,163 @@ class BackupJournalTest {
         assertThat(findings()).containsExactly("incomplete");
         record(write(folder, -100, "web"), true);
         assertThat(findings()).contains("old");
+        record(write(folder, 1, "web"), true);
+        assertThat(findings()).as("after the clock was corrected").isEmpty();
+        assertThat(age("web")).contains("60 min ago");
+    }
+
+    @Test
+    void notesWhatWasLastReadWhileRunning() throws IOException {
+        var backup = write(folder, 2, "web", "db");
+        var plain = backup.manifest().orElseThrow();
+        var live =
+                List.of(
+                        plain.items().getFirst(),
+                        plain.items().getLast().read(Capture.of(Capture.Method.RUNNING), 0));
+        BackupFolder.describe(
+                backup.directory(),
+                new BackupManifest(
+                        1,
+                        plain.startedAt(),
+                        plain.finishedAt(),
+                        plain.cluster(),
+                        plain.scope(),
+                        live,
+                        List.of()),
+                backup.definitions());
+
+        record(BackupFolder.readOne(backup.directory()), true);
+        assertThat(findings()).containsExactly("running");
+        assertThat(journal.status().inventory().readWhileRunning())
+                .map(DataIdentity::name)
+                .containsExactly("default/db");
+
+        record(write(folder, 1, "web", "db"), true);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void judgesEachScheduleByItsOwnRuns(@TempDir Path offsite) throws IOException {
+        var second = journal.withName(nightly(offsite));
+        var test = BackupSetup.ofTest(folder, List.of("db"), BackupSchedule.NIGHTLY);
+        journal.save(second, NOW);
+        journal.save(test, NOW);
+        try (var recorder = journal.begin(test, NOW)) {
+            recorder.failed(Phrase.verbatim("corrupt"));
+        }
+        record(write(folder, 1, "web"), true);
+        assertThat(findings()).containsExactlyInAnyOrder("2/none", "test/failed");
+
+        try (var backup = journal.begin(second, NOW);
+                var proof = journal.begin(test, NOW)) {
+            backup.wrote(write(offsite, 0, "web"));
+            proof.passed();
+        }
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void aSecondScheduleNeitherReplacesTheFirstNorDeletesItsBackups() {
+        var narrow =
+                BackupSetup.of(
+                        folder,
+                        new BackupScope(List.of("shop"), List.of()),
+                        new RetentionPolicy(1, 0, 0, 0),
+                        BackupSchedule.NIGHTLY);
+
+        assertThat(journal.withName(nightly(folder)).name()).isEqualTo("default");
+        assertThat(journal.withName(narrow).name()).isEqualTo("2");
+        assertThatThrownBy(() -> journal.save(narrow.named("2"), NOW))
+                .hasMessageContaining("folder.shared");
+    }
+
+    @Test
+    void writesVersionOneUntilThatWouldLoseASetting() throws IOException {
+        var file = journal.file().directory().resolve("journal.json");
+        var pause = new Consistency(Consistency.Mode.PAUSE, 5, "sync", "true");
+        assertThat(Json.mapper().readTree(file).path("version").asInt()).isEqualTo(1);
+
+        journal.save(
+                BackupSetup.of(
+                        new BackupSettings(folder, BackupScope.EVERYTHING, "", pause),
+                        RetentionPolicy.KEEP_ALL,
+                        BackupSchedule.NIGHTLY),
+                NOW);
+
+        assertThat(Json.mapper().readTree(file).path("version").asInt()).isEqualTo(2);
+        assertThat(journal.requireSetup().settings().consistency()).isEqualTo(pause);
+        journal.remove("default");
+        assertThat(journal.schedules()).isEmpty();
+    }
+
+    @Test
+    void opensAJournalOfTheRelease() throws IOException {
+        Files.writeString(
+                journal.file().directory().resolve("journal.json"),
+                """
+                {"version": 1,
+                 "cluster": {"certificates": ["old"], "members": ["m1", "m2", "m3"], "host": "",
+                   "certified_name": "", "connections": ["prod"], "source_names": ["prod"]},
+                 "setup": {"folder": "/mnt/nas", "scope": {"projects": [], "names": []},
+                   "compression": "zstd", "schedule": {"time": "03:05:00", "day": null},
+                   "retention": {"last": 0, "daily": 7, "weekly": 0, "monthly": 0}},
+                 "access": {"target": "prod", "route": null, "passphrase_file": null},
+                 "set_up_at": "2027-01-01T00:00:00Z",
+                 "runs": [{"number": 1, "started_at": "2027-01-05T03:05:00Z", "folder": "/mnt/nas",
+                   "scope": {"projects": [], "names": []}, "scheduled": true, "result": "FAILED",
+                   "backup": "", "problem": {}}]}
+                """);
+
+        var saved = journal.schedule("default").orElseThrow();
+        assertThat(ENGLISH.text(saved.setup().words()))
+                .contains("/mnt/nas every day at 03:05", "daily 7", "snapshot");
+        assertThat(saved.access().map(JobAccess::target)).contains("prod");
+        assertThat(journal.status().failure()).isPresent();
+    }
+
+    @Test
+    void refusesAFolderThatHasLostItsBackupsUntilToldToStartAfresh(@TempDir Path away)
+            throws IOException {
+        var older = record(write(folder, 3, "web"), false).directory();
+        var newer = record(write(folder, 2, "web"), true).directory();
+        Files.move(newer, away.resolve("newer"));
+        assertThat(journal.hasLostBackups(folder)).as("one is deleted").isFalse();
+        Files.move(older, away.resolve("older"));
+        write(folder, 9, "web");
+        assertThatThrownBy(() -> journal.save(nightly(folder), NOW))
+                .hasMessageContaining("folder.lost");
+        var foreign = write(folder, 1, "web").directory();
+        assertThat(journal.hasLostBackups(folder)).as("another computer has pruned").isFalse();
+        Files.move(foreign, away.resolve("foreign"));
+
+        journal.startAfresh(folder);
+
+        assertThat(journal.hasLostBackups(folder)).isFalse();
+    }
+
+    @Test
+    void schedulesOfOneClusterOrFolderTakeTurns(@TempDir Path offsite) {
+        var other = open("other", "x");
+        var setup = journal.requireSetup();
+        try (var _ = turn(journal, setup)) {
+            assertThatThrownBy(() -> turn(journal, nightly(offsite)))
+                    .hasMessageContaining("turn.missed");
+            assertThatThrownBy(() -> turn(other, setup)).hasMessageContaining("turn.missed");
+            turn(other, nightly(offsite)).close();
+        }
+        var byHand = new BackupFolder(folder).lock();
+        assertThatThrownBy(() -> turn(journal, setup)).hasMessageContaining("turn.missed");
+
+        ScheduleTurn.await(journal, setup, Duration.ofMinutes(1), byHand::close).close();
+    }
+
+    private static ScheduleTurn turn(BackupJournal journal, BackupSetup setup) {
+        return ScheduleTurn.await(journal, setup, Duration.ZERO, () -> {});
+    }
+
+    private static BackupSetup nightly(Path folder) {
+        return BackupSetup.of(
+                folder, BackupScope.EVERYTHING, RetentionPolicy.KEEP_ALL, BackupSchedule.NIGHTLY);
     }
 
     @Test
@@ -110,7 +275,7 @@ class BackupJournalTest {
 
     @Test
     void runsByHandDoNotHideAKilledSchedule() throws IOException {
-        try (var _ = journal.begin(folder, BackupScope.EVERYTHING, true, NOW)) {
+        try (var _ = journal.begin(journal.requireSetup(), NOW)) {
             assertThat(findings()).containsExactly("none");
         }
         record(
@@ -156,16 +321,16 @@ class BackupJournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":2}", "{\"version\":1}", "", "{"})
+    @ValueSource(strings = {"{\"version\":3}", "{\"version\":2}", "{\"version\":1}", "", "{"})
     void reportsAndKeepsAFileThatItCannotRead(String text) throws IOException {
         var file = Files.writeString(journal.file().directory().resolve("journal.json"), text);
 
-        try (var recorder = journal.begin(folder, BackupScope.EVERYTHING, false, NOW)) {
+        try (var recorder = journal.begin(folder, BackupScope.EVERYTHING, NOW)) {
             assertThat(recorder.fault()).isPresent();
         }
         assertThat(open("new", "m1", "m2", "m3").status().fault()).isPresent();
         assertThat(age("web"))
-                .contains("not known", text.contains("2") ? "newer Pileus" : "damaged");
+                .contains("not known", text.contains("3") ? "newer Pileus" : "damaged");
         assertThat(file).hasContent(text);
     }
 
@@ -198,11 +363,12 @@ class BackupJournalTest {
 
     private StoredBackup record(StoredBackup backup, boolean scheduled) {
         try (var recorder =
-                journal.begin(
-                        folder,
-                        backup.manifest().orElseThrow().scope(),
-                        scheduled,
-                        backup.startedAt())) {
+                scheduled
+                        ? journal.begin(journal.requireSetup(), backup.startedAt())
+                        : journal.begin(
+                                folder,
+                                backup.manifest().orElseThrow().scope(),
+                                backup.startedAt())) {
             recorder.wrote(backup);
         }
         return backup;

@@ -148,6 +148,7 @@ class FleetBoardTest {
                         "/mnt",
                         new BackupScope(List.of("shop"), List.of()),
                         false,
+                        "",
                         RecordedRun.Result.COMPLETE,
                         "id",
                         Map.of());
@@ -165,7 +166,7 @@ class FleetBoardTest {
     }
 
     private Optional<String> backup(Optional<RecordedRun> last, String... hanging) {
-        var inventory = new BackupCoverage(last, Map.of(), List.of(hanging));
+        var inventory = new BackupCoverage(last, Map.of(), List.of(hanging), List.of());
         return LastBackup.of(
                         new BackupStatus(
                                 Optional.empty(),
@@ -173,7 +174,8 @@ class FleetBoardTest {
                                 List.of(),
                                 inventory,
                                 false,
-                                Optional.empty()))
+                                Optional.empty(),
+                                List.of()))
                 .map(one -> ENGLISH.text(one.words(now.plus(Duration.ofDays(9)))));
     }
 

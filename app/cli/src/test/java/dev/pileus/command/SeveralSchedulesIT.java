@@ -1,0 +1,124 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backupjob.internal.BackupJournal;
+import dev.pileus.model.backupjob.internal.BackupJournals;
+import dev.pileus.model.backupjob.internal.ScheduleTurn;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.OwnCluster;
+import dev.pileus.testkit.RealIncus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Two schedules of one cluster, and a folder that loses its backups.
+@RealIncus
+class SeveralSchedulesIT {
+    @TempDir Path home;
+    private BackupFixture backups;
+    private final Properties before = (Properties) System.getProperties().clone();
+
+    @BeforeEach
+    void connect(@OwnCluster("m1") IncusCluster cluster) throws IOException {
+        backups = new BackupFixture(cluster, home);
+        System.setProperty("pileus.door", Files.createFile(home.resolve("launcher")).toString());
+        backups.client("launch busybox web");
+    }
+
+    @AfterEach
+    void forgetTheLauncher() {
+        System.setProperties(before);
+    }
+
+    @Test
+    void schedulesTakeTurnsAndNoticeALostFolder() throws Exception {
+        var nas = Files.createDirectory(home.resolve("nas"));
+        var offsite = Files.createDirectory(home.resolve("offsite"));
+        assertThat(schedule("--to=" + nas)).contains("status=0", "\"default\"");
+        assertThat(schedule("--to=" + offsite, "--on=sunday"))
+                .contains("has 2 schedules")
+                .doesNotContain("replaced");
+        assertThat(schedule("--to=" + offsite, "--before=touch /prepared"))
+                .contains("replaced the schedule \"2\"", "Sunday");
+        assertThat(schedule("--to=" + nas, "--name=weekly", "--keep-last=1"))
+                .contains("status=1", "would delete");
+        assertThat(schedule("--name=../x")).contains("status=2");
+        var journal =
+                new BackupJournals(home.resolve("pileus"))
+                        .seenAs(
+                                "unix:" + backups.cluster().socket("m1"),
+                                backups.cluster().fingerprint())
+                        .orElseThrow();
+        assertThat(
+                        home.resolve(
+                                "pileus/backups/%1$s/pileus-backup-%1$s-2.service"
+                                        .formatted(journal.id())))
+                .content()
+                .contains("--name 2");
+
+        waitsForItsTurn(journal, offsite);
+        assertThat(job(journal, "default")).contains("status=0");
+
+        var written = new BackupFolder(nas).read("latest").directory();
+        Files.move(written, home.resolve("away"));
+        assertThat(job(journal, "default"))
+                .contains("status=1", "has lost the backups", "--start-afresh");
+        assertThat(connected("check"))
+                .contains("(schedule \"default\")")
+                .doesNotContain("(schedule \"2\")");
+        assertThat(schedule("--to=" + nas)).contains("status=1", "has lost the backups");
+        assertThat(schedule("--name=default", "--start-afresh")).contains("status=0");
+        assertThat(job(journal, "default")).contains("status=0");
+
+        assertThat(schedule("--remove")).contains("status=1", "--name");
+        assertThat(schedule("--remove", "--name=2")).contains(journal.id() + "-2.timer");
+        assertThat(job(journal, "2")).contains("status=1", "has no backup job");
+    }
+
+    private void waitsForItsTurn(BackupJournal journal, Path folder) throws Exception {
+        var log = home.resolve("log");
+        var turn = ScheduleTurn.await(journal, journal.requireSetup(), Duration.ZERO, () -> {});
+        var second =
+                SeparateCommand.start(
+                        home, log, List.of("backup", "job", journal.id(), "--name=2", "--lang=en"));
+        try {
+            try (turn) {
+                await().atMost(Duration.ofMinutes(2))
+                        .untilAsserted(() ->
+                                assertThat(log).content().contains("Waiting for another run"));
+                assertThat(new BackupFolder(folder).list()).isEmpty();
+            }
+            boolean ended = second.waitFor(Duration.ofMinutes(3));
+            assertThat(ended && second.exitValue() == 0).as(Files.readString(log)).isTrue();
+        } finally {
+            second.destroyForcibly().waitFor();
+        }
+        assertThat(new BackupFolder(folder).read("latest").isComplete()).isTrue();
+    }
+
+    private String job(BackupJournal journal, String name) {
+        return backups.pileus("backup", "job", journal.id(), "--name=" + name).toString();
+    }
+
+    private String schedule(String... options) {
+        return connected("backup schedule", options);
+    }
+
+    private String connected(String command, String... options) {
+        var words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.add("--connect=unix:" + backups.cluster().socket("m1"));
+        words.addAll(List.of(options));
+        return backups.pileus(words.toArray(String[]::new)).toString();
+    }
+}
