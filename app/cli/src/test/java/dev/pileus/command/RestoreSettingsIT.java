@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.api.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.backup.internal.BackupFolder;
@@ -51,7 +52,7 @@ class RestoreSettingsIT {
                     config set core.proxy_ignore_hosts=old.test oidc.audience=old
                     network integration create far ovn
                     """);
-            site.client("network integration set far ovn.client_key=" + SECRET);
+            site.client("network integration set far user.token=" + SECRET);
             site.cluster().client("config", "set", "instances.placement.scriptlet=" + SCRIPTLET);
         });
         try (var cluster = IncusCluster.start(ClusterOptions.of("n1"))) {
@@ -59,14 +60,14 @@ class RestoreSettingsIT {
             assertThat(restore(site, before))
                     .contains("core.proxy_ignore_hosts", "lock you out: oidc.audience");
 
-            var config = site.query("?target=n1").path("config");
+            var config = config(site);
             assertThat(config.path("instances.placement.scriptlet").asString()).isEqualTo(SCRIPTLET);
             assertThat(config.path("core.syslog_socket").asString()).isEqualTo("true");
             assertThat(config.propertyNames())
                     .doesNotContain("core.proxy_ignore_hosts", "oidc.audience");
             assertThat(cluster.clusterMember("n1").roles()).contains("event-hub");
             assertThat(site.client("list -f csv -c n")).isEqualTo("web");
-            assertThat(site.client("network integration get far ovn.client_key")).isEqualTo(SECRET);
+            assertThat(site.client("network integration get far user.token")).isEqualTo(SECRET);
             refusesWhatItCannotRestore(site);
         }
     }
@@ -84,7 +85,7 @@ class RestoreSettingsIT {
             var site = new RestoreSite(cluster, "n1", directory);
             assertThat(restore(site, before)).contains("candid.expiry, core.trust_password");
 
-            assertThat(site.query("").path("config").has("core.trust_password")).isFalse();
+            assertThat(config(site).has("core.trust_password")).isFalse();
             backsUpAsATenant(site, "limited");
             site.backUp("");
             assertThat(latest(site.folder()).manifest().orElseThrow().files())
@@ -134,14 +135,14 @@ class RestoreSettingsIT {
                 .contains(tenant.substring(0, 12), "project shop", "cluster.https_address")
                 .doesNotContain(SECRET);
         assertThat(records(site)).isEqualTo(before);
-        assertThat(site.query("").at("/config/cluster.https_address").asString())
+        assertThat(config(site).path("cluster.https_address").asString())
                 .isEqualTo(site.cluster().member("n1").address());
         return output;
     }
 
     private List<JsonNode> records(RestoreSite site) {
         return List.of(
-                only(site.query("").path("config"), "user.api_token", "images.remote_cache_expiry"),
+                only(config(site), "user.api_token", "images.remote_cache_expiry"),
                 only(site.query("cluster/members/" + site.member()), "failure_domain", "config"),
                 only(site.query("certificates/" + tenant), "name", "restricted", "projects"),
                 only(
@@ -150,6 +151,11 @@ class RestoreSettingsIT {
                         "properties",
                         "public",
                         "size"));
+    }
+
+    private static JsonNode config(RestoreSite site) {
+        var text = site.client("query /1.0?target=" + site.member());
+        return Json.mapper().readTree(text).path("config");
     }
 
     private static JsonNode only(JsonNode record, String... fields) {
@@ -196,12 +202,15 @@ class RestoreSettingsIT {
     /// Returns the paths of a metadata and a root file system tarball.
     private String splitImage() throws IOException {
         Files.writeString(
-                directory.resolve("metadata.yaml"), "architecture: x86_64\ncreation_date: 1\n");
+                directory.resolve("metadata.yaml"),
+                "architecture: x86_64\ncreation_date: 1\nproperties: {os: none}\n");
         Files.writeString(directory.resolve("motd"), "golden");
-        var metadata = directory.resolve("metadata.tar").toString();
-        var rootfs = directory.resolve("rootfs.tar").toString();
-        Command.of("tar", "-cf", metadata, "-C", directory.toString(), "metadata.yaml").output();
-        Command.of("tar", "-cf", rootfs, "-C", directory.toString(), "motd").output();
-        return metadata + " " + rootfs;
+        return tar("metadata.yaml") + " " + tar("motd");
+    }
+
+    private String tar(String member) {
+        var file = directory.resolve(member + ".tar").toString();
+        Command.of("tar", "-cf", file, "-C", directory.toString(), member).output();
+        return file;
     }
 }

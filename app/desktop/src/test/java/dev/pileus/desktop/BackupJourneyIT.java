@@ -48,6 +48,7 @@ class BackupJourneyIT {
             cluster.client("init", RealCluster.IMAGE, "web", "--target=m1", "-c", "user.note=kept");
             cluster.client("init", RealCluster.IMAGE, "db", "--target=m2");
             cluster.client("storage", "volume", "create", "default", "uploads", "--target=m1");
+            cluster.client("config", "set", "user.site=tokyo");
             setsUp(window);
             backsUpAndVerifies(window);
             restoresADeletedInstance(window, cluster);
@@ -63,6 +64,8 @@ class BackupJourneyIT {
             var states = new BackupFolder(folder).list().stream().map(StoredBackup::state).toList();
             SampleBackups.openRow(window, states.indexOf(StoredBackup.State.COMPLETE));
             window.click("#backup-restore");
+            window.click("#restore-settings");
+            inspect(window, "restore-settings");
             window.click("#wizard-next");
             window.awaitClickable("#restore-member-m2");
             inspect(window, "mapping");
@@ -70,6 +73,7 @@ class BackupJourneyIT {
             runPlan(window, "Restored 3 archives");
             assertThat(empty.client("list", "-f", "csv", "-c", "nL").lines())
                     .containsExactly("db,m1", "web,m1");
+            assertThat(empty.client("config", "get", "user.site")).isEqualTo("tokyo");
         }
     }
 

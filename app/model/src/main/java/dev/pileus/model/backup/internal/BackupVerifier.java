@@ -63,8 +63,7 @@ public final class BackupVerifier {
         return verify(backup.directory(), asFile(item), progress);
     }
 
-    private static Optional<Phrase> verify(
-            Path directory, BackupAttachment item, LongConsumer progress) {
+    static Optional<Phrase> verify(Path directory, BackupAttachment item, LongConsumer progress) {
         return checkSize(directory, item)
                 .or(() -> checkContent(directory.resolve(item.file()), item, progress));
     }

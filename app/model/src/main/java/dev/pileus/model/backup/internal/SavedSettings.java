@@ -4,17 +4,11 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Image;
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.text.Phrase;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -83,17 +77,11 @@ public record SavedSettings(
     ///
     /// @throws FailedException if it does not match its checksum
     public static Path verified(StoredBackup backup, BackupAttachment attachment) {
-        var file = backup.directory().resolve(attachment.file());
-        var digest = Sha256.newDigest();
-        try (var input = new DigestInputStream(Files.newInputStream(file), digest)) {
-            input.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            throw new FailedException(BackupVerifier.unreadable(file, e));
-        }
-        if (!HexFormat.of().formatHex(digest.digest()).equals(attachment.sha256())) {
-            throw new FailedException(Phrase.of("backup.file.changed", attachment.file()));
-        }
-        return file;
+        BackupVerifier.verify(backup.directory(), attachment, _ -> {})
+                .ifPresent(damage -> {
+                    throw new FailedException(damage);
+                });
+        return backup.directory().resolve(attachment.file());
     }
 
     /// Returns whether a server key names the volume in which a member keeps images, exports or
