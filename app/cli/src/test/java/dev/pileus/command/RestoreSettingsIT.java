@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.api.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Json;
 import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupOmission;
 import dev.pileus.model.backup.internal.StoredBackup;
@@ -43,25 +43,33 @@ class RestoreSettingsIT {
     @Test
     @RealIncus
     void bringsBackTheSettingsOfAnIncusCluster() throws IOException {
-        var before = backUp(IncusCluster::start, site -> {
-            site.client(
-                    """
-                    init busybox web --target m1
-                    cluster role add m1 event-hub
-                    config set core.syslog_socket=true --target m1
-                    config set core.proxy_ignore_hosts=old.test oidc.audience=old
-                    network integration create far ovn
-                    """);
-            site.client("network integration set far user.token=" + SECRET);
-            site.cluster().client("config", "set", "instances.placement.scriptlet=" + SCRIPTLET);
-        });
+        var before =
+                backUp(
+                        IncusCluster::start,
+                        site -> {
+                            site.client(
+                                    """
+                                    init busybox web --target m1
+                                    cluster role add m1 event-hub
+                                    config set core.syslog_socket=true --target m1
+                                    config set core.proxy_ignore_hosts=old.test oidc.audience=old
+                                    network integration create far ovn
+                                    """);
+                            site.client("network integration set far user.token=" + SECRET);
+                            site.cluster()
+                                    .client(
+                                            "config",
+                                            "set",
+                                            "instances.placement.scriptlet=" + SCRIPTLET);
+                        });
         try (var cluster = IncusCluster.start(ClusterOptions.of("n1"))) {
             var site = new RestoreSite(cluster, "n1", directory);
             assertThat(restore(site, before))
                     .contains("core.proxy_ignore_hosts", "lock you out: oidc.audience");
 
             var config = config(site);
-            assertThat(config.path("instances.placement.scriptlet").asString()).isEqualTo(SCRIPTLET);
+            assertThat(config.path("instances.placement.scriptlet").asString())
+                    .isEqualTo(SCRIPTLET);
             assertThat(config.path("core.syslog_socket").asString()).isEqualTo("true");
             assertThat(config.propertyNames())
                     .doesNotContain("core.proxy_ignore_hosts", "oidc.audience");
@@ -76,11 +84,17 @@ class RestoreSettingsIT {
     @RealLxd
     @RealPileus
     void bringsTheSettingsOfLxdToOurEngine() throws IOException {
-        var before = backUp(LxdCluster::start, site -> {
-            site.client("config set core.trust_password=" + SECRET + " candid.expiry=60");
-            site.client("config set maas.machine=old --target m1");
-            backsUpAsATenant(site, "--name=limited");
-        });
+        var before =
+                backUp(
+                        LxdCluster::start,
+                        site -> {
+                            site.client(
+                                    "config set core.trust_password="
+                                            + SECRET
+                                            + " candid.expiry=60");
+                            site.client("config set maas.machine=old --target m1");
+                            backsUpAsATenant(site, "--name=limited");
+                        });
         try (var cluster = PileusCluster.start(ClusterOptions.of("n1"))) {
             var site = new RestoreSite(cluster, "n1", directory);
             assertThat(restore(site, before)).contains("candid.expiry, core.trust_password");
@@ -113,7 +127,8 @@ class RestoreSettingsIT {
             site.client("config trust " + trust + certificate + " --restricted --projects shop");
             site.client("config set user.api_token=" + SECRET + " images.remote_cache_expiry=4");
             site.client("cluster set m1 user.rack=7");
-            site.client("image import " + splitImage() + " --alias golden --project shop role=base");
+            site.client(
+                    "image import " + splitImage() + " --alias golden --project shop role=base");
             image = site.query("images/aliases/golden?project=shop").path("target").asString();
             more.prepare(site);
             site.backUp("");
@@ -135,8 +150,8 @@ class RestoreSettingsIT {
                 .contains(tenant.substring(0, 12), "project shop", "cluster.https_address")
                 .doesNotContain(SECRET);
         assertThat(records(site)).isEqualTo(before);
-        assertThat(config(site).path("cluster.https_address").asString())
-                .isEqualTo(site.cluster().member("n1").address());
+        assertThat("https://" + config(site).path("cluster.https_address").asString())
+                .isEqualTo(String.valueOf(site.cluster().member("n1").address()));
         return output;
     }
 
@@ -165,6 +180,7 @@ class RestoreSettingsIT {
 
     /// A restricted certificate gets a complete backup of its own project.
     private void backsUpAsATenant(RestoreSite site, String name) {
+        site.client("storage volume create default " + site.member() + " --project shop");
         var token =
                 site.client("config trust add " + name + " --restricted --projects shop")
                         .lines()
@@ -176,6 +192,7 @@ class RestoreSettingsIT {
 
         own.backUp("--project shop --connect " + address + " --token " + token);
 
+        assertThat(latest(own.folder()).items()).anyMatch(one -> one.name().equals(site.member()));
         assertThat(latest(own.folder()).manifest().orElseThrow().omissions())
                 .extracting(BackupOmission::reason)
                 .containsExactly(BackupOmission.Reason.SETTINGS_HIDDEN);

@@ -5,6 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +42,7 @@ record ScopeContents(
                         .toList();
         var projects = listed.stream().filter(one -> !scratch.contains(one.name())).toList();
         var pools =
-                reads.list("storage-pools", api.storagePools()::list).stream()
+                reads.list("storage-pools", () -> pools(api, projects)).stream()
                         .filter(pool -> !pool.status().equals("Pending"))
                         .toList();
         var volumes =
@@ -50,10 +52,40 @@ record ScopeContents(
                                 pools.stream()
                                         .flatMap(pool -> volumes(api, owner, pool.name(), reads)));
         var instances =
-                reads.list("instances", api.instances()::list).stream()
+                reads.list("instances", () -> instances(api, projects)).stream()
                         .filter(one -> !scratch.contains(one.project()))
                         .toList();
         return new ScopeContents(scope, projects, pools, instances, volumes);
+    }
+
+    /// Asks within a project that the client sees, since a request without one means the default.
+    private static List<StoragePool> pools(ServerApi api, List<Project> projects) {
+        return projects.isEmpty()
+                        || projects.stream().anyMatch(one -> one.name().equals(Project.DEFAULT))
+                ? api.storagePools().list()
+                : api.collections()
+                        .list(
+                                List.of("storage-pools"),
+                                projects.getFirst().name(),
+                                StoragePool.class);
+    }
+
+    /// LXD 5.0 refuses the list of all projects to a certificate that lacks the default project.
+    private static List<Instance> instances(ServerApi api, List<Project> projects) {
+        try {
+            return api.instances().list();
+        } catch (ClientException failed) {
+            if (!(failed.failure() instanceof Failure.NotTrusted)) {
+                throw failed;
+            }
+            return SurveyReads.each(
+                    projects,
+                    one ->
+                            api
+                                    .collections()
+                                    .list(List.of("instances"), one.name(), Instance.class)
+                                    .stream());
+        }
     }
 
     private static Stream<BackupCandidate> volumes(
