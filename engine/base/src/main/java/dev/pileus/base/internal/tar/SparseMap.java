@@ -5,6 +5,7 @@ import java.io.StreamCorruptedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Reads and checks the list of a sparse file's data regions, in the four formats of GNU tar.
 ///
@@ -28,6 +29,7 @@ final class SparseMap {
 
     private final TarHeader header;
     private final long size;
+    private final Consumer<Region> listener;
     private long end;
     private long data;
     private long pages;
@@ -39,14 +41,19 @@ final class SparseMap {
         String next() throws IOException;
     }
 
-    private SparseMap(TarHeader header, long size) {
+    /// A part of a sparse file that the tarball stores.
+    record Region(long offset, long length) {}
+
+    private SparseMap(TarHeader header, long size, Consumer<Region> listener) {
+        this.listener = listener;
         this.header = header;
         this.size = size;
     }
 
     /// Reads the map of the GNU format, which is in the header and its extension blocks.
-    static SparseMap ofGnu(TarHeader header, Blocks extensions) throws IOException {
-        var map = new SparseMap(header, header.number(REAL_SIZE));
+    static SparseMap ofGnu(TarHeader header, Blocks extensions, Consumer<Region> listener)
+            throws IOException {
+        var map = new SparseMap(header, header.number(REAL_SIZE), listener);
         map.require(header.isGnu());
         var extended = map.addBlock(header, REGIONS, REGIONS_IN_HEADER);
         while (extended) {
@@ -69,7 +76,8 @@ final class SparseMap {
     }
 
     /// Reads the map of a PAX format: from the content for 1.0, from the records for 0.0 and 0.1.
-    static SparseMap ofPax(TarHeader header, PaxRecords records, Blocks content)
+    static SparseMap ofPax(
+            TarHeader header, PaxRecords records, Blocks content, Consumer<Region> listener)
             throws IOException {
         var own =
                 records.all().stream()
@@ -81,7 +89,7 @@ final class SparseMap {
         var size =
                 records.get(KEY + (inContent ? "realsize" : "size"))
                         .orElseThrow(() -> new AmbiguousEntryException(header.name()));
-        var map = new SparseMap(header, PaxRecords.decimal(size));
+        var map = new SparseMap(header, PaxRecords.decimal(size), listener);
         map.require(header.isPosix());
         if (inContent) {
             map.require(
@@ -143,6 +151,7 @@ final class SparseMap {
         // Empty regions mark the two ends of a file. GNU tar begins each other one at a new block,
         // and other programs do not.
         require(length == 0 ? ++emptyRegions <= 2 : data % TarHeader.BLOCK == 0);
+        listener.accept(new Region(offset, length));
         end = offset + length;
         data += length;
         pages += Math.ceilDiv(end, PAGE) - offset / PAGE;

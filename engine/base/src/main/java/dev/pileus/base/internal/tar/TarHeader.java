@@ -91,6 +91,15 @@ final class TarHeader {
         return field.startsWith(BINARY) && binary >= 0 ? binary : octal(field);
     }
 
+    /// Reads a mode, an ID or a device number, which is octal or, from 2^21 on, binary.
+    long shortNumber(int offset) throws IOException {
+        var field = block.substring(offset, offset + Long.BYTES);
+        return field.charAt(0) == BINARY.charAt(0)
+                ? ByteBuffer.wrap(field.getBytes(StandardCharsets.ISO_8859_1)).getLong()
+                        & Long.MAX_VALUE
+                : octal(field);
+    }
+
     private static long octal(String field) throws IOException {
         var found = OCTAL.matcher(field);
         if (!found.matches()) {

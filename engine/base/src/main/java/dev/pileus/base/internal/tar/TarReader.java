@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Reads the entries of an untrusted tarball in the V7, ustar, GNU or PAX format. As a stream, it
 /// yields the stored bytes of the current entry. It never reads ahead, and leaves its source open.
@@ -21,6 +22,7 @@ public final class TarReader extends InputStream {
     private static final int LARGEST_EXTENSION = 8 << 20;
 
     private final InputStream source;
+    private final Consumer<SparseMap.Region> regions;
     private final byte[] skipped = new byte[1 << 16];
     private long position;
 
@@ -31,7 +33,13 @@ public final class TarReader extends InputStream {
     private PaxRecords records = PaxRecords.NONE;
 
     public TarReader(InputStream source) {
+        this(source, _ -> {});
+    }
+
+    /// Creates a reader that reports the regions of a sparse file before it returns the entry.
+    TarReader(InputStream source, Consumer<SparseMap.Region> regions) {
         this.source = source;
+        this.regions = regions;
     }
 
     /// Returns the number of bytes that have been read from the source.
@@ -97,8 +105,8 @@ public final class TarReader extends InputStream {
         require(type == TarEntry.Type.FILE && inRecords != inHeader);
         var map =
                 inHeader
-                        ? SparseMap.ofGnu(header, () -> text(TarHeader.BLOCK))
-                        : SparseMap.ofPax(header, records, this::contentBlock);
+                        ? SparseMap.ofGnu(header, () -> text(TarHeader.BLOCK), regions)
+                        : SparseMap.ofPax(header, records, this::contentBlock, regions);
         require(map.data() == left);
         return new TarEntry(
                 name,
