@@ -3,7 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.transfer.internal.TransferPlan;
+import dev.pileus.model.transfer.internal.CrossClusterPlan;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ final class ConsentOptions {
     }
 
     /// Asks likewise for a plan whose second cluster may be marked as production too.
-    void confirm(TransferPlan plan, ConnectedCluster source, Invocation invocation) {
+    void confirm(CrossClusterPlan plan, ConnectedCluster source, Invocation invocation) {
         var target =
                 plan.production().map(text -> new ConsentPrompt(text, "--production", production));
         ConsentPrompt.confirm(

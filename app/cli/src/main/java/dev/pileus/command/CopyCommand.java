@@ -10,15 +10,17 @@ import dev.pileus.model.connections.Target;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.internal.CrossClusterPlan;
 import dev.pileus.model.transfer.internal.TransferOptions;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferOptions.Mode;
-import dev.pileus.model.transfer.internal.TransferPlan;
 import dev.pileus.model.transfer.internal.TransferRequest;
 import dev.pileus.model.transfer.internal.TransferTarget;
+import dev.pileus.model.transfer.internal.VolumeTransferRequest;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +29,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pileus copy`: copies, refreshes or moves an instance to another cluster.
+/// `pileus copy`: copies, refreshes or moves an instance to another cluster, or copies a volume.
 @Command(
         name = "copy",
         description = {
-            "Copies or moves an instance to another cluster, or refreshes its copy there.",
+            "Copies or moves an instance to another cluster, refreshes its copy there, or copies a volume.",
             "Exits with 0 when done, 1 on failure, and 4 if the plan is refused or not confirmed."
         })
 final class CopyCommand extends ConsoleCommand {
-    @Parameters(paramLabel = "INSTANCE", description = "the original's name")
+    @Parameters(
+            paramLabel = "INSTANCE",
+            description = "the original's name; POOL/NAME with --volume")
     String instance = "";
 
     @Mixin private final ConnectOptions connect = new ConnectOptions();
@@ -72,8 +76,20 @@ final class CopyCommand extends ConsoleCommand {
     @Option(names = "--refresh", description = "overwrite an earlier copy, or create it")
     boolean refresh;
 
-    @Option(names = "--move", description = "delete the original once the copy is verified")
+    @Option(
+            names = "--move",
+            description =
+                    "take the attached volumes along, and delete the originals once their files are compared")
     boolean move;
+
+    @Option(names = "--volume", description = "copy the custom volume POOL/NAME")
+    boolean volume;
+
+    @Option(
+            names = "--source-member",
+            paramLabel = "MEMBER",
+            description = "the volume's member, if several have that name")
+    String sourceMember = "";
 
     @Option(
             names = "--mode",
@@ -97,6 +113,14 @@ final class CopyCommand extends ConsoleCommand {
         if (move && refresh) {
             throw new CommandFailure(Phrase.of("transfer.oneKind"), CommandFailure.USAGE);
         }
+        if (volume
+                ? move
+                        || refresh
+                        || !instance.matches("[^/]+/[^/]+")
+                        || (mode != Mode.AUTO && mode != Mode.ARCHIVE)
+                : !sourceMember.isEmpty()) {
+            throw new CommandFailure(Phrase.of("transfer.volume.usage"), CommandFailure.USAGE);
+        }
         try (var cluster = connect.open(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);
             var plan = plan(cluster, image, invocation);
@@ -112,26 +136,28 @@ final class CopyCommand extends ConsoleCommand {
             }
             confirmations.confirm(plan, cluster, invocation);
             return new TerminalRun(invocation, plan).transfer(cluster, consent).isDone()
+                            && !plan.keepsOriginal()
                     ? 0
                     : CommandFailure.FAILED;
         }
     }
 
-    private TransferPlan plan(ConnectedCluster cluster, ClusterImage image, Invocation invocation)
+    private CrossClusterPlan plan(
+            ConnectedCluster cluster, ClusterImage image, Invocation invocation)
             throws InterruptedException {
         var saved =
                 ConnectOptions.found(invocation, cluster.connector(), Objects.requireNonNull(to))
                         .connection();
 
         ClusterReading.require(image, Part.INSTANCES);
-        var key = new InstanceKey(project, instance);
-        if (image.instance(key).isEmpty()) {
+        var key = new InstanceKey(project, volume ? instance.replaceFirst(".*/", "") : instance);
+        if (!volume && image.instance(key).isEmpty()) {
             throw new CommandFailure(Phrase.of("plan.missing", key.title()));
         }
         var place =
                 new ImportTarget(
                         targetProject.isEmpty() ? project : targetProject,
-                        name.isEmpty() ? instance : name,
+                        name.isEmpty() ? key.name() : name,
                         pool,
                         member);
         var options =
@@ -141,8 +167,20 @@ final class CopyCommand extends ConsoleCommand {
             var target =
                     TransferTarget.read(
                             saved, cluster.connector(), cluster.book(), invocation.clock());
+            var context = PlanningContext.of(cluster.remote());
+            if (volume) {
+                var original =
+                        new Entity.Volume(
+                                instance.replaceFirst("/.*", ""),
+                                project,
+                                key.name(),
+                                sourceMember);
+                return VolumeTransferRequest.read(
+                                cluster.name(), cluster.connection(), original, target, options)
+                        .plan(image, context);
+            }
             return TransferRequest.read(cluster.name(), cluster.connection(), key, target, options)
-                    .plan(image, PlanningContext.of(cluster.remote()));
+                    .plan(image, context);
         } catch (ClientException | FailedException unread) {
             throw new CommandFailure(ErrorTexts.of(unread));
         }

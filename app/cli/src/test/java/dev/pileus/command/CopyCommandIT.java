@@ -1,10 +1,9 @@
 package dev.pileus.command;
 
+import static dev.pileus.command.SavedClusters.awaitBoot;
+import static dev.pileus.command.SavedClusters.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Instance;
-import dev.pileus.api.Json;
-import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,8 +56,8 @@ class CopyCommandIT {
                 checkMarks();
                 checkRefresh(a, b);
                 assertThat(instance(b, "spare").location()).isEqualTo("m2");
-                checkFailedMoves(a, b);
                 a.client("config", "device", "remove", "web", "data");
+                checkFailedMoves(a, b);
                 checkMove(a, b);
 
                 a.launch("web", "m1");
@@ -86,6 +84,7 @@ class CopyCommandIT {
                 var data = slowDown(a);
                 assertThat(
                                 interrupted(
+                                        a,
                                         Kind.MOVE,
                                         Mode.RELAY,
                                         "· \\d\\S* M",
@@ -93,6 +92,7 @@ class CopyCommandIT {
                         .contains("started again", "b:web does not exist");
                 assertThat(
                                 interrupted(
+                                        a,
                                         Kind.MOVE,
                                         Mode.RELAY,
                                         "· \\d\\S* M",
@@ -100,6 +100,7 @@ class CopyCommandIT {
                         .contains("You have stopped", "started again", "b:web does not exist");
                 assertThat(
                                 interrupted(
+                                        a,
                                         Kind.REFRESH,
                                         Mode.RELAY,
                                         "· \\d\\S* M",
@@ -132,6 +133,7 @@ class CopyCommandIT {
                         "security.privileged=false",
                         "-c",
                         "security.idmap.isolated=true");
+                awaitBoot(a);
                 copy(0, "--move", "--acknowledge", "--name=mapped");
                 assertThat(
                                 b.client(
@@ -181,7 +183,9 @@ class CopyCommandIT {
     }
 
     private void checkMarks() throws IOException {
-        assertThat(run(4, "copy", "web", "--connect=a", "--to=a", "--name=x"))
+        assertThat(
+                        new SavedClusters(home, archives)
+                                .run(4, "copy", "web", "--connect=a", "--to=a", "--name=x"))
                 .contains("same cluster");
         assertThat(copy(4, "--name=..")).contains("letters");
         for (var name : List.of("a", "b")) {
@@ -236,6 +240,7 @@ class CopyCommandIT {
     private void checkFailedMoves(RealCluster a, RealCluster b) throws Exception {
         assertThat(
                         interrupted(
+                                a,
                                 Kind.MOVE,
                                 Mode.AUTO,
                                 "Delete",
@@ -245,11 +250,12 @@ class CopyCommandIT {
                                 }))
                 .contains("started or changed meanwhile", "started again", "b:web remains");
         assertThat(instance(b, "web").isUp()).isFalse();
+        assertThat(instance(b, "web").config()).containsEntry("boot.autostart", "false");
         b.client("delete", "web");
 
         slowDown(a);
         for (var mode : List.of(Mode.PULL, Mode.PUSH)) {
-            assertThat(interrupted(Kind.MOVE, mode, "· web: ", cancel -> cancel.set(true)))
+            assertThat(interrupted(a, Kind.MOVE, mode, "· web", cancel -> cancel.set(true)))
                     .contains("You have stopped", "started again", "b:web does not exist");
         }
         a.client("storage", "unset", "default", "rsync.bwlimit");
@@ -265,6 +271,7 @@ class CopyCommandIT {
     }
 
     private void checkMove(RealCluster a, RealCluster b) {
+        awaitBoot(a);
         var content = content(a, "web");
         assertThat(copy(4, "--move")).contains("--acknowledge");
         assertThat(copy(0, "--move", "--acknowledge", "--pool=fast"))
@@ -294,23 +301,7 @@ class CopyCommandIT {
     }
 
     private void connect(String name, RealCluster cluster, String... route) throws IOException {
-        var address = "https://" + cluster.member("m1").hostAndPort();
-        if (ConnectionBook.in(home).at(Endpoint.parse(address)).isEmpty()) {
-            run(
-                    0,
-                    Stream.concat(
-                                    Stream.of(
-                                            "maintain",
-                                            "versions",
-                                            "--connect",
-                                            address,
-                                            "--token",
-                                            cluster.issueTrustToken("cli")),
-                                    Stream.of(route))
-                            .toArray(String[]::new));
-            var book = ConnectionBook.in(home);
-            book.remove(name);
-            book.rename(book.at(Endpoint.parse(address)).orElseThrow().name(), name);
+        if (new SavedClusters(home, archives).connect(name, cluster, route)) {
             addNic(cluster);
         }
     }
@@ -335,9 +326,15 @@ class CopyCommandIT {
         return file;
     }
 
-    private String interrupted(Kind kind, Mode mode, String moment, Consumer<AtomicBoolean> fault)
+    private String interrupted(
+            RealCluster a, Kind kind, Mode mode, String moment, Consumer<AtomicBoolean> fault)
             throws Exception {
-        return new FaultyTransfer(home, archives).run(kind, mode, moment, fault);
+        awaitBoot(a);
+        var text = new FaultyTransfer(home, archives).run(kind, mode, moment, fault);
+        var original = instance(a, "web");
+        assertThat(original.isRunning()).as(text).isTrue();
+        assertThat(original.config()).as(text).doesNotContainKey("boot.autostart");
+        return text;
     }
 
     private void write(RealCluster cluster, String text) throws IOException {
@@ -363,29 +360,7 @@ class CopyCommandIT {
                 "/1.0/instances/" + instance + "/snapshots");
     }
 
-    private static Instance instance(RealCluster cluster, String name) {
-        return Json.mapper()
-                .readValue(cluster.client("query", "/1.0/instances/" + name), Instance.class);
-    }
-
     private String copy(int status, String... options) {
-        return run(
-                status,
-                Stream.concat(
-                                Stream.of(
-                                        "copy",
-                                        "web",
-                                        "--connect=a",
-                                        "--to=b",
-                                        "--yes",
-                                        "--temp-dir=" + archives),
-                                Stream.of(options))
-                        .toArray(String[]::new));
-    }
-
-    private String run(int status, String... arguments) {
-        var result = InProcessCommand.in(home).run(arguments);
-        assertThat(result.status()).as("%s", result).isEqualTo(status);
-        return result.out() + result.err();
+        return new SavedClusters(home, archives).copy(status, "web", options);
     }
 }

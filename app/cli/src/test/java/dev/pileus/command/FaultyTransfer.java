@@ -79,9 +79,6 @@ record FaultyTransfer(Path home, Path archives) {
             var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
             var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
             assertThat(happened.get() && !outcome.isDone()).as(text).isTrue();
-            assertThat(source.api().instances().get("default", "web").value().isRunning())
-                    .as(text)
-                    .isTrue();
             return text;
         }
     }

@@ -26,6 +26,7 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 import mockwebserver3.SocketEffect;
+import okio.Buffer;
 
 /// A server whose answers to each path are given beforehand: real ones cannot be made to lose an
 /// answer at the right moment.
@@ -90,6 +91,16 @@ public final class Script implements AutoCloseable {
 
     public Script answers(String path, String metadata) {
         return says(path, "sync", metadata);
+    }
+
+    /// Answers with a file.
+    public Script sends(String path, byte[] content) {
+        return then(
+                path,
+                new MockResponse.Builder()
+                        .setHeader("Content-Type", "application/octet-stream")
+                        .body(new Buffer().write(content))
+                        .build());
     }
 
     public Script refuses(String path, int status, String error) {

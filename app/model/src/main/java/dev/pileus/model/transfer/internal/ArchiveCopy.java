@@ -1,24 +1,27 @@
 package dev.pileus.model.transfer.internal;
 
+import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.backup.internal.ArchiveFormat;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.restore.internal.ArchiveImport;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Exports an instance to a temporary file that only its owner can read, and imports that.
-final class ArchiveCopy {
+/// Exports an instance or volume to a temporary file that only its owner can read, and imports
+/// that.
+///
+/// @param folder holds the file
+record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCopy.class);
 
     /// The progress (0 to 1) after the export, and after the check of its file.
@@ -26,22 +29,29 @@ final class ArchiveCopy {
 
     private static final double CHECKED = 0.6;
 
-    private ArchiveCopy() {}
-
-    static void run(
-            TransferSurvey survey, ServerApi source, ServerApi target, DoubleConsumer share) {
+    /// Returns the files that were sent; blocks.
+    ExportTree run(
+            Exportable original, Function<Path, ArchiveImport> importer, DoubleConsumer share) {
         var file =
-                survey.options().folder().resolve("pileus-copy-" + UUID.randomUUID() + ".tar.gz");
-        var original = new Entity.Instance(survey.key().project(), survey.key().name());
+                folder.resolve(
+                        "pileus-copy-"
+                                + UUID.randomUUID()
+                                + (original.isIso() ? ".iso" : ".tar.gz"));
         try {
-            new ExportPlan(original, file, true, false, new StockCommands(survey.product(), ""))
+            // The stock command of this plan is never shown, so its product does not matter.
+            new ExportPlan(
+                            original.entity(),
+                            file,
+                            true,
+                            false,
+                            new StockCommands(Product.INCUS, ""))
                     .steps()
                     .getFirst()
                     .task()
                     .run(source, part -> share.accept(EXPORTED * part));
-            requireComplete(file, share);
-            ArchiveImport.ofInstance(file, survey.place(), survey.rewrite(), survey.instance())
-                    .run(target, part -> share.accept(CHECKED + (1 - CHECKED) * part));
+            var sent = read(original, file, share);
+            importer.apply(file).run(target, part -> share.accept(CHECKED + (1 - CHECKED) * part));
+            return sent;
         } finally {
             try {
                 Files.deleteIfExists(file);
@@ -52,9 +62,9 @@ final class ArchiveCopy {
     }
 
     /// Reads the whole archive: a server with a full disk may report success for a truncated one.
-    private static void requireComplete(Path file, DoubleConsumer share) {
+    private static ExportTree read(Exportable original, Path file, DoubleConsumer share) {
         try (var channel = Files.newByteChannel(file)) {
-            ArchiveFormat.GZIP.readToEnd(
+            return original.read(
                     ArchiveTransfer.reporting(
                             channel,
                             ArchiveTransfer.progress(channel.size(), EXPORTED, CHECKED, share)));

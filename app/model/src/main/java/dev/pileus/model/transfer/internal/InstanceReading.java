@@ -78,7 +78,13 @@ record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List
 
     /// Returns whether this is the same instance, with the same configuration and backups.
     boolean isConfiguredAs(InstanceReading earlier) {
-        return settings().equals(earlier.settings()) && earlier.backups.containsAll(backups);
+        return settings(Set.of()).equals(earlier.settings(Set.of()))
+                && earlier.backups.containsAll(backups);
+    }
+
+    /// Returns whether its configuration differs from an earlier one only by an [AutostartHold].
+    boolean isHeldFormOf(InstanceReading earlier) {
+        return settings(AutostartHold.KEYS).equals(earlier.settings(AutostartHold.KEYS));
     }
 
     /// Returns whether the instance has stayed stopped and unchanged, as far as the API tells: it
@@ -99,8 +105,9 @@ record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List
                                 one -> one.createdAt().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    private List<Object> settings() {
+    private List<Object> settings(Set<String> ignored) {
         var config = new HashMap<>(instance.expandedConfig());
+        config.keySet().removeAll(ignored);
         config.keySet().removeIf(key -> key.startsWith("volatile.") && !DISK_KEYS.contains(key));
         return List.of(
                 instance.createdAt(),

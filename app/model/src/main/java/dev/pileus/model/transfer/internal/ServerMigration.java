@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Has two servers of one product copy an instance. No request tells whether one reaches the other,
-/// so the automatic mode tries, and goes on to the next way only if no connection was made.
+/// so the automatic mode tries, and goes on to the next way only if no connection was made. It
+/// skips a way that the target's project forbids.
 final class ServerMigration {
     /// The errors of a server that could not connect, or is not allowed to.
     private static final Pattern UNCONNECTED =
@@ -56,6 +57,9 @@ final class ServerMigration {
                 survey.mode() == Mode.AUTO
                         ? List.of(Mode.PULL, Mode.PUSH, Mode.RELAY)
                         : List.of(survey.mode())) {
+            if (mode == Mode.PULL && survey.targetRules().blocksPull()) {
+                continue;
+            }
             if (mode == Mode.RELAY) {
                 relay();
                 return;

@@ -2,11 +2,10 @@ package dev.pileus.model.transfer.internal;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.api.Profile;
 import dev.pileus.model.copies.internal.DeviceFilters;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.restore.internal.ConfigDifference;
+import dev.pileus.model.restore.internal.ImportLimits;
 import dev.pileus.model.restore.internal.TargetCheck;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.status.DoubtTexts;
@@ -23,7 +22,6 @@ import dev.pileus.model.transfer.internal.TransferOptions.Mode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Collects the obstacles, cautions and losses of one transfer, without asking a server.
@@ -53,20 +51,33 @@ final class TransferChecks {
         }
         survey.earlier().ifPresent(this::checkRefresh);
         checkDisks();
-        checkProfiles();
+        requireRead(survey.source().name(), source, Part.PROFILES);
+        requireRead(survey.source().name(), source, Part.NETWORKS);
+        cautions.addAll(Surroundings.of(survey, source.definitions()));
         checkSnapshots();
         checkTarget();
-        return new TransferPlan(survey, obstacles.stream().distinct().toList(), cautions, losses);
+        return new TransferPlan(
+                survey,
+                obstacles.stream().distinct().toList(),
+                cautions.stream().distinct().toList(),
+                losses);
     }
 
     private void checkConnections() {
         boolean archives = survey.mode() == Mode.ARCHIVE;
-        refuseIf(target.isServedBy(source.server()), "transfer.sameCluster", target.name());
-        refuseIf(target.mark().readOnly(), "transfer.readOnly", target.name());
+        obstacles.addAll(target.refusals(source));
+        refuseIf(
+                archives && survey.source().rules().blocksExports(),
+                "transfer.rule.export",
+                survey.originalTitle());
+        refuseIf(
+                survey.mode() == Mode.PULL && survey.targetRules().blocksPull(),
+                "transfer.rule.pull",
+                target.name());
         refuseIf(survey.crossesProducts() && !archives, "transfer.products");
         refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
         require(archives ? Right.BACKUPS : Right.EDIT, survey.key(), source);
-        if (archives) {
+        if (archives || !survey.volumes().isEmpty()) {
             cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
         }
     }
@@ -87,6 +98,15 @@ final class TransferChecks {
     private void checkMove() {
         var title = survey.originalTitle();
         require(Right.DELETE, survey.key(), source);
+        require(Right.EDIT, survey.key(), source);
+        require(Right.EDIT, survey.options().copy(), target.image());
+        if (survey.deletes()) {
+            require(Right.BACKUPS, survey.key(), source);
+            require(Right.BACKUPS, survey.options().copy(), target.image());
+        }
+        if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
+            cautions.add(Remark.caution("transfer.move.rsync"));
+        }
         refuseIf(
                 Flags.isOn(instance.setting("security.protection.delete")),
                 "transfer.move.protected",
@@ -104,8 +124,31 @@ final class TransferChecks {
                     "security.protection.start");
             cautions.add(Remark.caution("copies.stops", title));
         }
-        losses.add(Phrase.of("transfer.move.consent", title));
+        losses.add(
+                Phrase.of(
+                        survey.deletes() ? "transfer.move.consent" : "transfer.keep.consent",
+                        title));
         warnOfAny(survey.original().backups(), "copies.backups");
+        checkVolumes();
+    }
+
+    private void checkVolumes() {
+        for (var volume : survey.source().volumes()) {
+            var others = volume.otherUsers(instance);
+            if (!others.isEmpty()) {
+                cautions.add(
+                        Remark.caution(
+                                "transfer.volume.shared",
+                                volume.title(),
+                                String.join(", ", others)));
+            } else if (survey.deletes()) {
+                Right.DELETE.refusal(volume.entity(), source).ifPresent(obstacles::add);
+                cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
+                losses.add(Phrase.of("transfer.volume.consent", volume.title()));
+            } else {
+                cautions.add(Remark.neutral("transfer.volume.kept", volume.title()));
+            }
+        }
     }
 
     private void checkCopy() {
@@ -167,37 +210,35 @@ final class TransferChecks {
                 .flatMap(Doubt::about)
                 .filter(Doubt.JustSilent.class::isInstance)
                 .ifPresent(doubt -> refuseFor(target.name(), doubt));
-        var check = new TargetCheck(image, image.definitions(), target.volumes());
-        check.useSpace(target.standaloneSpace());
+        var check = target.check(image);
+        survey.volumes().forEach(volume -> volume.check(source, check).forEach(this::add));
+        long bytes = isNew ? survey.source().bytes() : 0;
         if (survey.mode() == Mode.ARCHIVE) {
-            check.importCaution(instance, survey.place()).ifPresent(cautions::add);
+            checkImport(check, bytes);
+        } else {
+            check.add(instance, survey.place(), survey.rewrite(), bytes).forEach(this::add);
         }
-        check.add(instance, survey.place(), survey.rewrite(), isNew ? survey.bytes() : 0)
-                .forEach(remark ->
-                        (remark.tone() == Tone.DANGER ? obstacles : cautions).add(remark));
-        if (!isNew || survey.bytes() == 0) {
+        if (!isNew || survey.source().bytes() == 0 || !survey.volumes().isEmpty()) {
             cautions.add(Remark.neutral("transfer.room.unknown"));
         }
     }
 
-    private void checkProfiles() {
-        for (var name : instance.profiles()) {
-            var differences =
-                    profile(source, instance.project(), name)
-                            .flatMap(here ->
-                                    profile(target.image(), survey.place().project(), name)
-                                            .map(there -> ConfigDifference.of(here, there)))
-                            .orElse(List.of());
-            if (!differences.isEmpty()) {
-                cautions.add(
-                        Remark.caution(
-                                "transfer.profile.differs",
-                                name,
-                                target.name(),
-                                String.join(", ", differences)));
-            }
+    private void checkImport(TargetCheck check, long bytes) {
+        int snapshots = survey.original().snapshots().size();
+        var content =
+                new ImportLimits.Content(
+                        bytes, bytes * (snapshots + 1), snapshots, instance.stateful());
+        check.importCaution(instance, survey.place()).ifPresent(cautions::add);
+        check.add(instance, survey.place(), survey.rewrite(), bytes, content).forEach(this::add);
+        switch (survey.upload()) {
+            case DIRECT -> {}
+            case CERTIFICATE -> add(Remark.neutral("restore.note.certificate", survey.copyTitle()));
+            case MOVE -> add(Remark.caution("transfer.relayed", survey.place().member()));
         }
-        requireRead(survey.source(), source, Part.PROFILES);
+    }
+
+    private void add(Remark remark) {
+        (remark.tone() == Tone.DANGER ? obstacles : cautions).add(remark);
     }
 
     /// Warns of the keys that only snapshots have, and that the target lacks.
@@ -217,16 +258,15 @@ final class TransferChecks {
         obstacles.add(Remark.danger("transfer.unread", cluster, DoubtTexts.of(doubt)));
     }
 
-    private static Optional<Profile> profile(ClusterImage image, String project, String name) {
-        return image.definitions()
-                .profile(image.definitions().home(project, "features.profiles"), name);
-    }
-
     private void checkDisks() {
         var dependent = DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isDependent);
         refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
         var attached =
-                DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isAttachedDisk);
+                DeviceFilters.names(
+                        instance.expandedDevices(),
+                        disk ->
+                                DeviceFilters.isAttachedDisk(disk)
+                                        && !(survey.moves() && DeviceFilters.isVolume(disk)));
         warnOfAny(attached, "transfer.disks");
         if (survey.moves() && !attached.isEmpty()) {
             losses.add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));

@@ -1,15 +1,12 @@
 package dev.pileus.model.transfer.internal;
 
-import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -17,7 +14,6 @@ import dev.pileus.model.text.Tone;
 import dev.pileus.model.transfer.internal.TransferRun.Stage;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The plan of a transfer. The source's [PlanRunner] runs it, and the plan itself checks the marks
@@ -26,7 +22,7 @@ import java.util.stream.Stream;
 /// @param losses the statements about data that the user must confirm
 public record TransferPlan(
         TransferSurvey survey, List<Remark> obstacles, List<Remark> cautions, List<Phrase> losses)
-        implements StepPlan {
+        implements CrossClusterPlan {
     public TransferPlan {
         obstacles = List.copyOf(obstacles);
         cautions = List.copyOf(cautions);
@@ -50,32 +46,50 @@ public record TransferPlan(
 
     @Override
     public List<DataIdentity> destroys(ClusterImage image) {
-        return survey.moves() ? List.of(DataIdentity.of(survey.instance())) : List.of();
-    }
-
-    /// Returns the confirmation that a target marked as production needs.
-    public Optional<Phrase> production() {
-        return Optional.of(survey.target())
-                .filter(target -> target.mark().isProduction())
-                .map(target -> Phrase.of("plan.production", target.name()));
+        var volumes =
+                survey.deletedVolumes().stream()
+                        .map(one -> DataIdentity.of(one.pool(), one.volume()));
+        return survey.deletes()
+                ? Stream.concat(Stream.of(DataIdentity.of(survey.instance())), volumes).toList()
+                : List.of();
     }
 
     @Override
-    public Optional<Phrase> acknowledgement() {
-        var all = Stream.concat(production().stream(), losses.stream()).toList();
-        return all.isEmpty() ? Optional.empty() : Optional.of(new Phrase.Joined(" ", all));
+    public TransferTarget target() {
+        return survey.target();
+    }
+
+    @Override
+    public boolean keepsOriginal() {
+        return survey.moves() && !survey.deletes();
+    }
+
+    @Override
+    public Phrase subtitle() {
+        return keepsOriginal() ? Phrase.of("transfer.keep.subtitle") : text("subtitle");
+    }
+
+    @Override
+    public Remark result() {
+        return keepsOriginal()
+                ? new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("transfer.left.takenOver", arguments().toArray()),
+                        new Phrase.Joined(" ", survey.uncomparable()))
+                : new Remark(Tone.OK, text("done"));
     }
 
     @Override
     public List<Remark> verdicts() {
-        return List.of(
-                new Remark(
-                        Tone.NEUTRAL,
-                        Phrase.of(
-                                survey.moves()
-                                        ? "transfer.verifies.move"
-                                        : "transfer.verifies.copy"),
-                        Phrase.of("transfer.verifies.detail")));
+        if (keepsOriginal()) {
+            return List.of(
+                    new Remark(
+                            Tone.CAUTION,
+                            Phrase.of("transfer.verifies.keep"),
+                            new Phrase.Joined(" ", survey.uncomparable())));
+        }
+        var key = survey.moves() ? "transfer.verifies.move" : "transfer.verifies.copy";
+        return List.of(new Remark(Tone.NEUTRAL, Phrase.of(key), Phrase.of(key + ".detail")));
     }
 
     @Override
@@ -85,7 +99,7 @@ public record TransferPlan(
                         switch (stage) {
                             case STOP, START -> survey.restarts();
                             case SEND, VERIFY -> true;
-                            case DELETE -> survey.moves();
+                            case DELETE -> survey.deletes();
                         })
                 .map(this::step)
                 .toList();
@@ -100,7 +114,7 @@ public record TransferPlan(
                         : survey.copyTitle(),
                 Phrase.of(key),
                 Phrase.of(
-                        key + ".effect",
+                        key + (stage == Stage.VERIFY && survey.deletes() ? ".files" : ".effect"),
                         VolumeChange.place(place.pool(), place.member()),
                         survey.mode().title()),
                 "",
@@ -108,41 +122,22 @@ public record TransferPlan(
     }
 
     @Override
-    public String effectHead() {
-        return "plan.details";
-    }
-
-    @Override
-    public Phrase failure(Step step) {
-        return text("failed");
-    }
-
-    @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         ClusterConnection target;
         try {
-            target = survey.target().opener().get();
+            target = survey.target().openForChange();
         } catch (FailedException unopened) {
-            return refused(unopened.words());
+            return Outcome.failed(
+                    List.of(new Remark(Tone.DANGER, text("failed"), unopened.words())));
         }
         try (target) {
-            // The source's runner has checked the acknowledgement, which includes `production()`.
-            var consent = production().isPresent() ? Consent.NONE.onProduction() : Consent.NONE;
-            if (!PlanRunner.of(target).refusals(consent).isEmpty()
-                    || !survey.target().isServedBy(target.server())) {
-                return refused(Phrase.of("transfer.changed", survey.target().name()));
-            }
             var run =
                     new TransferRun(
                             survey,
                             permit.server(),
                             target.api(),
                             new SendProgress(progress, step(Stage.SEND)));
-            return run.supervise(() -> StepPlan.super.run(permit, progress));
+            return run.supervise(() -> CrossClusterPlan.super.run(permit, progress));
         }
-    }
-
-    private Outcome refused(Phrase reason) {
-        return Outcome.failed(List.of(new Remark(Tone.DANGER, text("failed"), reason)));
     }
 }

@@ -23,8 +23,9 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// One run of a [TransferPlan]. After a failure it restores the original's state, and reports what
-/// both clusters hold. It never deletes an instance of the target.
+/// One run of a [TransferPlan]. After a failure it restores the original's state, unless the files
+/// differ or the copy has taken over, and reports what both clusters hold. It deletes nothing on
+/// the target. At no time can both instances of a move start by themselves.
 final class TransferRun {
     private static final ScopedValue<TransferRun> CURRENT = ScopedValue.newInstance();
     private static final Duration TIMEOUT = Duration.ofHours(6);
@@ -38,11 +39,24 @@ final class TransferRun {
     private final ServerApi target;
     private final SendProgress progress;
     private final InstanceKey copy;
+    private final TransferData data;
     private final Set<Stage> begun = EnumSet.noneOf(Stage.class);
     private final Set<Stage> completed = EnumSet.noneOf(Stage.class);
 
     /// The original as it was when sending began.
     private InstanceReading sent;
+
+    private Custody custody = Custody.ORIGINAL;
+
+    /// Which instance of a move is the one to use, which decides the recovery.
+    private enum Custody {
+        ORIGINAL,
+        /// The files are being compared, or have failed the comparison.
+        NEITHER,
+        /// The copy may have got the autostart, but can still be taken back.
+        PASSING,
+        COPY
+    }
 
     /// The steps in their order. They hold no state, so that equal plans are equal.
     enum Stage implements Task {
@@ -69,6 +83,7 @@ final class TransferRun {
         this.target = target;
         this.progress = progress;
         this.copy = survey.options().copy();
+        this.data = new TransferData(survey, source, target);
         this.sent = survey.original();
     }
 
@@ -105,12 +120,11 @@ final class TransferRun {
             case STOP -> change(source, survey.key(), SHUT_DOWN);
             case SEND -> send(share);
             case VERIFY -> verify();
-            case START -> change(target, copy, POWER_ON);
-            case DELETE ->
-                    OperationWaiter.finish(
-                            source,
-                            source.instances().delete(survey.key().project(), survey.key().name()),
-                            TIMEOUT);
+            case START -> {
+                releaseCopy();
+                change(target, copy, POWER_ON);
+            }
+            case DELETE -> delete();
         }
         completed.add(stage);
     }
@@ -137,9 +151,13 @@ final class TransferRun {
     }
 
     private void send(DoubleConsumer share) {
+        if (survey.moves()) {
+            hold();
+        }
+        data.sendVolumes(share);
         if (survey.mode() == Mode.ARCHIVE) {
             progress.begin(Mode.ARCHIVE);
-            ArchiveCopy.run(survey, source, target, share);
+            data.sendArchive(sent, share);
             return;
         }
         new ServerMigration(survey, source, target, progress).run();
@@ -157,6 +175,16 @@ final class TransferRun {
         }
     }
 
+    private void hold() {
+        AutostartHold.apply(source, survey.key(), AutostartHold::held);
+        var held = InstanceReading.read(source, survey.key());
+        require(
+                held.isStopped() && held.isHeldFormOf(sent),
+                "transfer.touched",
+                survey.originalTitle());
+        sent = held;
+    }
+
     private void verify() {
         var arrived = InstanceReading.read(target, copy);
         var differences =
@@ -166,6 +194,31 @@ final class TransferRun {
                                         .map(name -> "snapshots/" + name))
                         .toList();
         require(differences.isEmpty(), "transfer.differs", String.join(", ", differences));
+        data.verifyVolumes();
+        if (survey.deletes()) {
+            compare(arrived);
+        }
+        if (survey.moves() && !survey.restarts()) {
+            requireOriginalUntouched();
+            releaseCopy();
+        }
+    }
+
+    private void compare(InstanceReading arrived) {
+        custody = Custody.NEITHER;
+        try {
+            data.compare(sent, arrived);
+            custody = Custody.ORIGINAL;
+        } finally {
+            if (Task.isStopped()) {
+                custody = Custody.ORIGINAL;
+            }
+        }
+    }
+
+    private void releaseCopy() {
+        custody = Custody.PASSING;
+        AutostartHold.apply(target, copy, AutostartHold::released);
     }
 
     private void requireOriginalUntouched() {
@@ -176,13 +229,30 @@ final class TransferRun {
     }
 
     private void requireReplaceable() {
+        require(completed.contains(Stage.VERIFY), "transfer.unready", survey.copyTitle());
+        requireCopyReady();
+        requireOriginalUntouched();
+        // The exports take long, and a return to the original would lose what the copy writes.
+        custody = Custody.COPY;
+        data.requireUnwritten();
+        requireCopyReady();
+        requireOriginalUntouched();
+    }
+
+    private void requireCopyReady() {
         var now = InstanceReading.read(target, copy);
         require(
-                completed.containsAll(Set.of(Stage.SEND, Stage.VERIFY))
-                        && (survey.restarts() ? now.instance().isRunning() : now.isStopped()),
+                survey.restarts() ? now.instance().isRunning() : now.isStopped(),
                 "transfer.unready",
                 survey.copyTitle());
-        requireOriginalUntouched();
+    }
+
+    private void delete() {
+        OperationWaiter.finish(
+                source,
+                source.instances().delete(survey.key().project(), survey.key().name()),
+                TIMEOUT);
+        data.deleteVolumes();
     }
 
     private static void require(boolean holds, String key, String subject) {
@@ -198,21 +268,38 @@ final class TransferRun {
                     Remark.danger(
                             "transfer.left.undeleted", survey.originalTitle(), survey.copyTitle()));
         }
-        if (begun.contains(Stage.START) && !stopCopy()) {
+        if (custody == Custody.COPY) {
+            return List.of(
+                    Remark.caution(
+                            "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
+        }
+        if (custody == Custody.PASSING && !stopCopy()) {
             return List.of(
                     Remark.danger(
                             "transfer.left.mayRun", survey.originalTitle(), survey.copyTitle()));
         }
-        return List.of(restoreOriginal(), leftOnTarget());
+        var left =
+                new ArrayList<>(
+                        custody == Custody.NEITHER
+                                ? List.of(
+                                        Remark.danger(
+                                                "transfer.left.held",
+                                                survey.originalTitle(),
+                                                survey.copyTitle()))
+                                : List.of(restoreOriginal(), leftOnTarget()));
+        left.addAll(data.leftOnTarget());
+        return left;
     }
 
-    /// Returns whether the copy is known to be stopped; both have the same addresses.
+    /// Returns whether the copy is known to be stopped and held; both have the same addresses.
     private boolean stopCopy() {
         try {
-            if (InstanceReading.find(target, copy).filter(now -> !now.isStopped()).isPresent()) {
+            var now = InstanceReading.find(target, copy);
+            if (now.isPresent() && !now.get().isStopped()) {
                 // A guest that is still booting ignores the request to shut down.
                 change(target, copy, new InstanceStateChange("stop", 0, true, false));
             }
+            now.ifPresent(_ -> AutostartHold.apply(target, copy, AutostartHold::held));
             return true;
         } catch (ClientException | FailedException unknown) {
             return false;
@@ -222,6 +309,11 @@ final class TransferRun {
     private Remark restoreOriginal() {
         var title = survey.originalTitle();
         try {
+            if (survey.moves()
+                    && begun.contains(Stage.SEND)
+                    && !AutostartHold.isHeld(survey.instance().config())) {
+                AutostartHold.apply(source, survey.key(), AutostartHold::released);
+            }
             if (begun.contains(Stage.STOP)
                     && !InstanceReading.read(source, survey.key()).instance().isUp()) {
                 change(source, survey.key(), POWER_ON);

@@ -65,7 +65,7 @@ record WantedCopy(TransferSurvey survey) {
                                 && !OF_DISK.matcher(key).matches()
                                 && !(survey.moves() && OF_IDENTITY.matcher(key).matches()));
         config.remove(CopyMarker.KEY);
-        return config;
+        return survey.moves() ? AutostartHold.held(config) : config;
     }
 
     /// Adds a root disk unless the instance has its own, or the target's profiles name the pool.

@@ -8,6 +8,7 @@ import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.restore.internal.ConfigRewrite;
 import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.restore.internal.MemberUpload;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -30,23 +31,29 @@ final class SampleTransfer {
     private SampleTransfer() {}
 
     static Scene cluster() {
-        return Scene.of(Software.INCUS_NEWEST, "m1").pool("local", "dir");
+        return Scene.of(Software.INCUS_NEWEST, "m1").pool("local", "btrfs");
     }
 
     static TransferSurvey survey(Kind kind, Guest original, Scene target) {
-        return survey(kind, original, target, Path.of("unused"));
+        return survey(kind, original, target, source("btrfs", Map.of()));
     }
 
-    static TransferSurvey survey(Kind kind, Guest original, Scene target, Path folder) {
+    static TransferSource source(String driver, Map<String, String> project) {
+        return new TransferSource(
+                "a", Product.INCUS, new ProjectRules(project), driver, 0, List.of());
+    }
+
+    static TransferSurvey survey(Kind kind, Guest original, Scene target, TransferSource source) {
         var image = target.image();
         var options =
                 new TransferOptions(
-                        kind, Mode.AUTO, new ImportTarget("default", "web", "", ""), folder);
+                        kind,
+                        Mode.AUTO,
+                        new ImportTarget("default", "web", "", ""),
+                        Path.of("unused"));
         return new TransferSurvey(
-                "a",
-                Product.INCUS,
+                source,
                 reading(original.instance()),
-                0,
                 new TransferTarget(
                         "b",
                         ConnectionMark.NONE,
@@ -60,6 +67,8 @@ final class SampleTransfer {
                         .filter(_ -> kind == Kind.REFRESH)
                         .map(SampleTransfer::reading),
                 ConfigRewrite.NONE,
+                NetworkRules.NONE,
+                MemberUpload.DIRECT,
                 options);
     }
 

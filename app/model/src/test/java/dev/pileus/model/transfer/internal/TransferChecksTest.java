@@ -2,13 +2,13 @@ package dev.pileus.model.transfer.internal;
 
 import static dev.pileus.model.transfer.internal.SampleTransfer.WEB;
 import static dev.pileus.model.transfer.internal.SampleTransfer.cluster;
+import static dev.pileus.model.transfer.internal.SampleTransfer.source;
 import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
 import static dev.pileus.model.transfer.internal.SampleTransfer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Json;
-import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Guest;
@@ -18,6 +18,7 @@ import dev.pileus.model.restore.internal.KeyTranslation;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
+import dev.pileus.model.transfer.internal.TransferOptions.Mode;
 import dev.pileus.model.transfer.internal.TransferRun.Stage;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,7 @@ class TransferChecksTest {
 
     @Test
     void asksBeforeAMoveLeavesADiskBehind() {
-        var plan =
-                plan(
-                        Kind.MOVE,
-                        WEB.device("data", "type=disk", "pool=local", "source=v"),
-                        cluster());
+        var plan = plan(Kind.MOVE, WEB.device("data", "type=disk", "source=/srv"), cluster());
         assertThat(plan.losses()).contains(Phrase.of("transfer.disks.consent", "data"));
     }
 
@@ -100,13 +97,13 @@ class TransferChecksTest {
         var plain = survey(Kind.MOVE, WEB, cluster());
         var survey =
                 new TransferSurvey(
-                        "a",
-                        Product.LXD,
+                        plain.source(),
                         new InstanceReading(plain.instance(), List.of(snapshot), List.of()),
-                        0,
                         plain.target(),
                         plain.earlier(),
                         ConfigRewrite.NONE.withKeys(keys),
+                        plain.networkRules(),
+                        plain.upload(),
                         plain.options());
 
         assertThat(text(new TransferChecks(survey, cluster().image()).plan().cautions()))
@@ -118,6 +115,36 @@ class TransferChecksTest {
         assertThat(plan(Kind.MOVE, WEB.status(StatusCode.STOPPED), cluster()).steps())
                 .map(StepPlan.Step::task)
                 .containsExactly(Stage.SEND, Stage.VERIFY, Stage.DELETE);
+    }
+
+    @Test
+    void movesByArchiveWhereTheServersWouldUseRsync() {
+        var restricted = Map.of("restricted", "true");
+        assertThat(move(source("btrfs", Map.of())).mode()).isEqualTo(Mode.AUTO);
+        assertThat(move(source("dir", Map.of())).mode()).isEqualTo(Mode.ARCHIVE);
+        assertThat(move(source("dir", restricted)).mode()).isEqualTo(Mode.AUTO);
+    }
+
+    @Test
+    void plansNoDeletionOfWhatCannotBeExported() {
+        var survey = move(source("dir", Map.of("restricted", "true")));
+        var plan = new TransferChecks(survey, cluster().image()).plan();
+        assertThat(plan.steps()).map(StepPlan.Step::task).doesNotContain(Stage.DELETE);
+        assertThat(text(plan.verdicts())).contains("will be kept", "restricted.backups");
+        assertThat(
+                        move(source(
+                                        "dir",
+                                        Map.of(
+                                                "restricted",
+                                                "true",
+                                                "restricted.backups",
+                                                "allow")))
+                                .deletes())
+                .isTrue();
+    }
+
+    private static TransferSurvey move(TransferSource source) {
+        return survey(Kind.MOVE, WEB, cluster(), source);
     }
 
     private static Scene marked(String marker) {

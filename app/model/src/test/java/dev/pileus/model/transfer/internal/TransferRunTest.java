@@ -15,16 +15,20 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.plan.Guest;
+import dev.pileus.model.restore.internal.ArchiveImport;
+import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferRun.Stage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +38,9 @@ class TransferRunTest {
     private static final String WAIT = "/1.0/operations/op/wait";
     private static final Guest RUNNING = WEB.with("user.role", "shop");
     private static final Guest STOPPED = RUNNING.status(StatusCode.STOPPED);
+    private static final Guest HELD =
+            STOPPED.with("boot.autostart", "false").with(AutostartHold.KEY, "1:");
+    private static final String EXPORT = PATH + "/backups/export-ID/export";
 
     private final Script source = server(PATH);
     private final Script target = server("/1.0/instances").refuses("GET " + PATH, 404, "Not found");
@@ -46,10 +53,17 @@ class TransferRunTest {
                     Map.<Stage, Runnable>of(
                             Stage.STOP, () -> shows(source, RUNNING),
                             Stage.SEND, () -> shows(source, STOPPED),
-                            Stage.VERIFY, () -> shows(target, STOPPED),
+                            Stage.VERIFY, () -> shows(target, HELD),
                             Stage.DELETE, () -> shows(target, RUNNING)));
 
     TransferRunTest() throws Exception {}
+
+    @BeforeEach
+    void exportEqualFiles(@TempDir Path scratch) throws IOException {
+        var archive = SampleArchive.of(scratch, "echo one > a", "");
+        source.sends(EXPORT, archive);
+        target.sends(EXPORT, archive);
+    }
 
     @AfterEach
     void close() {
@@ -69,7 +83,7 @@ class TransferRunTest {
     void keepsTheOriginalIfAKeyOrSnapshotIsMissing() {
         source.forgets(PATH + "/snapshots").answers(PATH + "/snapshots", "[{\"name\":\"s1\"}]");
         before.put(Stage.VERIFY, () -> shows(target, WEB.status(StatusCode.STOPPED)));
-        assertKept("user.role, snapshots/s1", "started again", "may be incomplete");
+        assertKept("user.role", "snapshots/s1", "started again", "may be incomplete");
     }
 
     @Test
@@ -96,13 +110,34 @@ class TransferRunTest {
     }
 
     @Test
+    void startsNeitherIfTheCopyCannotBeExported() {
+        target.forgets(EXPORT).refuses(EXPORT, 500, "no space left");
+        assertKept("could not be compared", "no space left", "stopped, without autostart");
+        assertThat(source.requests()).anyMatch(one -> one.contains("\"boot.autostart\":\"false\""));
+        assertThat(source.requests()).noneMatch(one -> one.contains("\"start\""));
+        assertThat(target.requests()).noneMatch(one -> one.startsWith("PUT "));
+    }
+
+    @Test
+    void leavesTheCopyRunningIfTheOriginalWasWrittenTo(@TempDir Path scratch) throws IOException {
+        source.sends(EXPORT, SampleArchive.of(scratch, "echo two > a", ""));
+        assertKept("was written to", "rootfs/a (content)", "has taken over");
+        assertThat(source.requests()).noneMatch(one -> one.contains("\"start\""));
+        assertThat(target.requests()).noneMatch(one -> one.contains("\"stop\""));
+    }
+
+    @Test
     void importsNoDamagedExport(@TempDir Path folder) {
-        source.begins("POST " + PATH + "/backups", "{\"id\":\"op\",\"status_code\":103}")
-                .answers(PATH + "/backups/export-ID/export", "{}");
-        var survey = survey(Kind.MOVE, STOPPED, cluster(), folder);
+        source.forgets(EXPORT).answers(EXPORT, "{}");
+        var archives = new ArchiveCopy(sourceClient, targetClient, folder);
+        var original = Exportable.of(SampleTransfer.reading(STOPPED.instance()));
+        var place = new ImportTarget("default", "web", "local", "");
         assertThat(
-                        catchRuntimeException(
-                                () -> ArchiveCopy.run(survey, sourceClient, targetClient, _ -> {})))
+                        catchRuntimeException(() ->
+                                archives.run(
+                                        original,
+                                        file -> ArchiveImport.ofVolume(file, place),
+                                        _ -> {})))
                 .hasMessageContaining("backup.truncated");
         assertThat(target.requests()).isEmpty();
         assertThat(folder).isEmptyDirectory();
@@ -110,7 +145,7 @@ class TransferRunTest {
 
     private void assertKept(String... said) {
         assertThat(move()).contains(said);
-        assertThat(source.requests()).noneMatch(one -> one.startsWith("DELETE " + PATH));
+        assertThat(source.requests()).doesNotContain("DELETE " + PATH);
     }
 
     private String move() {
@@ -153,6 +188,8 @@ class TransferRunTest {
                 .answers(PATH + "/backups", "[]")
                 .answers(PATH + "/state", "{}")
                 .begins("POST " + migration, "{\"id\":\"op\",\"status_code\":103}")
+                .begins("POST " + PATH + "/backups", "{\"id\":\"op\",\"status_code\":103}")
+                .answers("PUT " + PATH, "{}")
                 .answers(WAIT, "{\"id\":\"op\",\"status_code\":200}");
     }
 

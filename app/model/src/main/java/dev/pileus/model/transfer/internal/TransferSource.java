@@ -1,0 +1,36 @@
+package dev.pileus.model.transfer.internal;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.connections.ClusterConnection;
+import java.util.List;
+
+/// What was read about the original's cluster.
+///
+/// @param rules of the original's project
+/// @param driver of the original's pool
+/// @param bytes the used size of the root disk; 0 if the server does not tell it
+/// @param volumes those that move with the original
+record TransferSource(
+        String name,
+        Product product,
+        ProjectRules rules,
+        String driver,
+        long bytes,
+        List<VolumeReading> volumes) {
+    static TransferSource read(
+            String name,
+            ClusterConnection source,
+            InstanceReading original,
+            long bytes,
+            boolean moves) {
+        var api = source.api();
+        var instance = original.instance();
+        return new TransferSource(
+                name,
+                source.server().product(),
+                new ProjectRules(api.projects().get(instance.project()).value().config()),
+                api.storagePools().get(original.pool()).value().driver(),
+                bytes,
+                moves ? VolumeReading.attached(api, instance) : List.of());
+    }
+}
