@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Moves an instance to another cluster in the window.
+/// Moves an instance, and copies a volume, to another cluster in the window.
 @ExtendWith(Desktop.class)
 @RealIncus
 class ClusterTransferIT {
@@ -26,6 +26,8 @@ class ClusterTransferIT {
                 var osaka = IncusCluster.start(ClusterOptions.size(1));
                 var window = new LiveConsole(Desktop.fresh(settings))) {
             tokyo.launch("web", "m1");
+            tokyo.client("storage", "volume", "create", "default", "data");
+            tokyo.client("storage", "volume", "attach", "default", "data", "web", "data", "/mnt");
             osaka.client("profile", "set", "default", "user.site=osaka");
             window.connect(osaka.issueTrustToken("console"), "osaka");
             window.connect(tokyo.issueTrustToken("console"), "tokyo");
@@ -34,6 +36,17 @@ class ClusterTransferIT {
                     Duration.ofMinutes(1),
                     image -> image.pending().isEmpty() && !image.instances().isEmpty());
             window.resize(1100, 700);
+
+            window.act("volume.transfer", new Entity.Volume("default", "default", "data", "m1"));
+            window.click("#wizard-next");
+            window.awaitSaid("Folder for the archive");
+            window.type("#transfer-name", "spare");
+            inspect(window, "transfer-volume");
+            window.click("#wizard-next");
+            window.awaitSaid("default/data is attached");
+            window.click("#plan-run");
+            window.awaitNotice("Copied tokyo:default/data to osaka:default/spare.");
+            window.dismissNotices();
 
             window.act("instance.transfer", new Entity.Instance("default", "web"));
             window.click("#transfer-move");
@@ -60,6 +73,8 @@ class ClusterTransferIT {
             assertThat(tokyo.client("list", "--format=csv")).isBlank();
             assertThat(osaka.client("list", "--format=csv", "-c", "ns,user.late"))
                     .contains("web,RUNNING,1");
+            assertThat(osaka.client("storage", "volume", "list", "default", "--format=csv"))
+                    .contains("custom,data", "custom,spare");
         }
     }
 

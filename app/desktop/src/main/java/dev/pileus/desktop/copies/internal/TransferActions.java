@@ -6,18 +6,18 @@ import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.transfer.internal.TransferRequest;
 import dev.pileus.model.transfer.internal.TransferTarget;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// The action that copies or moves an instance to the cluster of another saved connection.
+/// The actions that copy or move an instance, or copy a volume, to the cluster of another saved
+/// connection.
 public final class TransferActions {
     private final ClusterContext context;
     private final ConnectionBook book;
@@ -30,15 +30,15 @@ public final class TransferActions {
         this.reader = saved -> TransferTarget.read(saved, connector, book, time);
     }
 
-    /// Registers the action until the connection ends.
+    /// Registers the actions until the connection ends.
     public void offer() {
+        offer("instance.transfer", Phrase.of("transfer.do"), Entity.Instance.class);
+        offer("volume.transfer", Phrase.of("transfer.volume.do"), Entity.Volume.class);
+    }
+
+    private void offer(String id, Phrase title, Class<? extends Entity> kind) {
         context.offer(
-                Action.of(
-                                "instance.transfer",
-                                Phrase.of("transfer.do"),
-                                MaterialDesignT.TRANSFER,
-                                Entity.Instance.class::isInstance,
-                                this::ask)
+                Action.of(id, title, MaterialDesignT.TRANSFER, kind::isInstance, this::ask)
                         .unless(_ ->
                                 Optional.of(Phrase.of("transfer.noCluster"))
                                         .filter(_ -> others().isEmpty())));
@@ -50,15 +50,9 @@ public final class TransferActions {
                 .toList();
     }
 
-    private void ask(Subject instance) {
-        context.<TransferRequest>ask(
-                done ->
-                        new TransferWorkflow(
-                                context,
-                                new InstanceKey(instance.project(), instance.name()),
-                                others(),
-                                reader,
-                                done),
+    private void ask(Subject original) {
+        context.<Plannable>ask(
+                done -> new TransferWorkflow(context, original, others(), reader, done),
                 (request, edit) -> context.plans().propose(Proposal.of(request).retriedBy(edit)));
     }
 }

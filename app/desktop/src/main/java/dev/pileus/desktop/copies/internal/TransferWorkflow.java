@@ -9,9 +9,12 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.transfer.internal.TransferOptions;
@@ -19,6 +22,7 @@ import dev.pileus.model.transfer.internal.TransferOptions.Kind;
 import dev.pileus.model.transfer.internal.TransferOptions.Mode;
 import dev.pileus.model.transfer.internal.TransferRequest;
 import dev.pileus.model.transfer.internal.TransferTarget;
+import dev.pileus.model.transfer.internal.VolumeTransferRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,16 +33,17 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 
-/// The wizard that asks for the other cluster, and then for the instance's place in it.
+/// The wizard that asks for the other cluster, and then for the place of the instance or volume in
+/// it.
 final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
     private static final Phrase CLUSTER = Phrase.of("transfer.form.cluster");
     private static final Phrase PLACE = Phrase.of("transfer.form.place");
 
     private final ClusterContext context;
-    private final InstanceKey original;
+    private final Subject original;
     private final List<SavedConnection> clusters;
     private final TargetReader reader;
-    private final Consumer<TransferRequest> finished;
+    private final Consumer<Plannable> finished;
     private final StringProperty cluster = new SimpleStringProperty("");
     private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.COPY);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.AUTO);
@@ -59,10 +64,10 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
 
     TransferWorkflow(
             ClusterContext context,
-            InstanceKey original,
+            Subject original,
             List<SavedConnection> clusters,
             TargetReader reader,
-            Consumer<TransferRequest> finished) {
+            Consumer<Plannable> finished) {
         super(context.tasks(), new Page(Optional.empty()));
         this.context = context;
         this.original = original;
@@ -77,7 +82,15 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
 
     @Override
     public Phrase title() {
-        return Phrase.of("transfer.form", original.title());
+        return Phrase.of(isVolume() ? "transfer.volume.form" : "transfer.form", key().title());
+    }
+
+    private boolean isVolume() {
+        return original instanceof Entity.Volume;
+    }
+
+    private InstanceKey key() {
+        return new InstanceKey(original.project(), original.name());
     }
 
     @Override
@@ -102,9 +115,11 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
                 .select(
                         "transfer-cluster",
                         cluster,
-                        clusters.stream().map(SavedConnection::name).toList())
-                .section(Phrase.of("plan.action"))
-                .options(kind, Stream.of(Kind.values()).map(TransferWorkflow::option).toList());
+                        clusters.stream().map(SavedConnection::name).toList());
+        if (!isVolume()) {
+            form.section(Phrase.of("plan.action"))
+                    .options(kind, Stream.of(Kind.values()).map(TransferWorkflow::option).toList());
+        }
     }
 
     private static Form.Option<Kind> option(Kind kind) {
@@ -125,7 +140,7 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
                 .select(
                         "transfer-pool",
                         pool,
-                        orAutomatic(ImportPlan.pools(target, false)),
+                        orAutomatic(ImportPlan.pools(target, isVolume())),
                         Mode.AUTO.title());
         if (!members(target).isEmpty()) {
             form.section(Phrase.of("instances.target"))
@@ -134,6 +149,10 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
                             member,
                             orAutomatic(members(target)),
                             Mode.AUTO.title());
+        }
+        if (isVolume()) {
+            askFolder(form);
+            return;
         }
         var modes =
                 form.part()
@@ -148,10 +167,14 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
     private Form.Choice<Mode> choice(Form content, Mode one) {
         content.note(Phrase.of("transfer.mode." + one.id() + ".hint"));
         if (one == Mode.ARCHIVE) {
-            content.section(Phrase.of("transfer.form.folder"))
-                    .code("transfer-folder", folder, Phrase.verbatim(""));
+            askFolder(content);
         }
         return new Form.Choice<>(one, "transfer-" + one.id(), one.title(), content);
+    }
+
+    private void askFolder(Form form) {
+        form.section(Phrase.of("transfer.form.folder"))
+                .code("transfer-folder", folder, Phrase.verbatim(""));
     }
 
     private static List<String> members(ClusterImage target) {
@@ -199,22 +222,22 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
         // Reads the target again: the user may have created there what an earlier plan missed.
         await(
                 waiting,
-                () ->
-                        TransferRequest.read(
-                                source,
-                                context.connection(),
-                                original,
-                                reader.read(saved),
-                                options),
+                () -> request(source, reader.read(saved), options),
                 request -> {
                     stop();
                     finished.accept(request);
                 });
     }
 
+    private Plannable request(String source, TransferTarget target, TransferOptions options) {
+        return original instanceof Entity.Volume volume
+                ? VolumeTransferRequest.read(source, context.connection(), volume, target, options)
+                : TransferRequest.read(source, context.connection(), key(), target, options);
+    }
+
     private void showPlace(ClusterImage target) {
         clearUnlessIn(project, target.definitions().projectNames());
-        clearUnlessIn(pool, ImportPlan.pools(target, false));
+        clearUnlessIn(pool, ImportPlan.pools(target, isVolume()));
         clearUnlessIn(member, members(target));
         show(new Page(Optional.of(target)));
     }
