@@ -53,6 +53,7 @@ final class BackupJobCommand extends ConsoleCommand {
                                                 invocation.directory().toString())));
         var saved = journal.schedule(name).orElseThrow();
         var setup = saved.setup();
+        var access = saved.access().orElseThrow();
         return BackupExecution.recorded(
                 journal.begin(setup, invocation.clock().instant()),
                 recorder -> {
@@ -64,12 +65,15 @@ final class BackupJobCommand extends ConsoleCommand {
                                             () ->
                                                     invocation.println(
                                                             Phrase.of("backupjob.turn.waiting")));
-                            var cluster =
-                                    open(
-                                            ConnectOptions.of(saved.access().orElseThrow()),
-                                            invocation)) {
-                        return new BackupExecution(invocation, setup.settings(), setup.retention())
-                                .take(cluster, recorder);
+                            var cluster = open(ConnectOptions.of(access), invocation)) {
+                        var run =
+                                new BackupExecution(
+                                        invocation, setup.settings(), setup.retention());
+                        if (!setup.isTest()) {
+                            return run.take(cluster, recorder);
+                        }
+                        recorder.confirm(run.job(cluster).journal());
+                        return new ScheduledProof(setup).run(access, recorder, invocation);
                     }
                 });
     }

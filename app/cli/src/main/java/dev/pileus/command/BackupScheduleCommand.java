@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.backup.internal.BackupSettings;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.backupjob.internal.BackupSchedule;
 import dev.pileus.model.backupjob.internal.BackupSetup;
@@ -28,6 +30,13 @@ final class BackupScheduleCommand extends ConsoleCommand {
             paramLabel = "DIR",
             description = "the folder of the backups, which must exist")
     @Nullable Path to;
+
+    @Option(
+            names = "--test",
+            paramLabel = "DIR",
+            description =
+                    "instead, schedule backup test of this folder on the cluster; its options and names follow --")
+    @Nullable Path test;
 
     @Option(
             names = "--name",
@@ -93,7 +102,8 @@ final class BackupScheduleCommand extends ConsoleCommand {
         if (name != null && !BackupSetup.isName(name)) {
             throw new CommandFailure(Phrase.of("backupjob.cli.name"), CommandFailure.USAGE);
         }
-        if ((to == null ? detailed : remove) || (afresh && remove)) {
+        boolean adds = to != null || test != null;
+        if ((adds ? remove : detailed) || (afresh && remove)) {
             throw new CommandFailure(Phrase.of("backupjob.cli.options"), CommandFailure.USAGE);
         }
         var time =
@@ -104,13 +114,25 @@ final class BackupScheduleCommand extends ConsoleCommand {
                                         new CommandFailure(
                                                 Phrase.of("backupjob.cli.time"),
                                                 CommandFailure.USAGE));
+        var schedule = new BackupSchedule(time, Optional.ofNullable(on));
+        if (test != null) {
+            requireNoBackupOptions(test);
+            var setup = BackupSetup.ofTest(test, content.names, schedule);
+            var _ = new ScheduledProof(setup);
+            return Optional.of(setup);
+        }
         return Optional.ofNullable(to)
-                .map(content::settings)
-                .map(settings ->
-                        BackupSetup.of(
-                                settings,
-                                keep.policy(),
-                                new BackupSchedule(time, Optional.ofNullable(on))));
+                .map(folder -> BackupSetup.of(content.settings(folder), keep.policy(), schedule));
+    }
+
+    private void requireNoBackupOptions(Path folder) {
+        var plain = new BackupSettings(folder, new BackupScope(List.of(), content.names), "");
+        if (to != null
+                || afresh
+                || !keep.policy().keepsAll()
+                || !content.settings(folder).equals(plain)) {
+            throw new CommandFailure(Phrase.of("backupjob.cli.test.options"), CommandFailure.USAGE);
+        }
     }
 
     private static void print(String heading, List<?> lines, Invocation invocation) {

@@ -87,23 +87,7 @@ final class BackupTestCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
-        // An unset shell variable must not turn a check into a mere start.
-        if (Stream.of(id, command, pool, member)
-                .flatMap(Optional::stream)
-                .anyMatch(String::isBlank)) {
-            throw new CommandFailure(Phrase.of("proof.usage.empty"), CommandFailure.USAGE);
-        }
-        if (seconds < 1 || seconds > Duration.ofDays(1).toSeconds()) {
-            throw new CommandFailure(Phrase.of("proof.usage.timeout"), CommandFailure.USAGE);
-        }
-        var request =
-                new ProofRequest(
-                        new BackupScope(projects, names),
-                        command.orElse(""),
-                        Duration.ofSeconds(seconds),
-                        pool.orElse(""),
-                        member.orElse(""),
-                        privileged);
+        var request = request();
         var backup =
                 BackupChoice.of(from, id.orElse("latest"), source, RestoreSelection.EVERYTHING)
                         .backup();
@@ -115,6 +99,26 @@ final class BackupTestCommand extends ConsoleCommand {
             invocation.println(Phrase.of("proof.dryRun"));
             return plan.leavesOut() ? CommandFailure.FAILED : 0;
         }
+    }
+
+    /// Returns what the options ask for, or fails if they are wrong.
+    ProofRequest request() {
+        // An unset shell variable must not turn a check into a mere start.
+        if (Stream.of(id, command, pool, member)
+                .flatMap(Optional::stream)
+                .anyMatch(String::isBlank)) {
+            throw new CommandFailure(Phrase.of("proof.usage.empty"), CommandFailure.USAGE);
+        }
+        if (seconds < 1 || seconds > Duration.ofDays(1).toSeconds()) {
+            throw new CommandFailure(Phrase.of("proof.usage.timeout"), CommandFailure.USAGE);
+        }
+        return new ProofRequest(
+                new BackupScope(projects, names),
+                command.orElse(""),
+                Duration.ofSeconds(seconds),
+                pool.orElse(""),
+                member.orElse(""),
+                privileged);
     }
 
     /// Prints the plan of a test, runs it, and returns the exit status.

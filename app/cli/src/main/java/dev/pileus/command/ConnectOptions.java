@@ -61,10 +61,14 @@ public final class ConnectOptions {
     /// Returns the options with which a schedule was set up.
     static ConnectOptions of(JobAccess access) {
         var options = new ConnectOptions();
-        options.target = access.parsedTarget();
-        options.via.route = access.route().map(Route::parse).orElse(null);
-        options.passphraseFile = access.passphraseFile().map(Path::of).orElse(null);
+        options.adopt(access);
         return options;
+    }
+
+    void adopt(JobAccess access) {
+        target = access.parsedTarget();
+        via.route = access.route().map(Route::parse).orElse(null);
+        passphraseFile = access.passphraseFile().map(Path::of).orElse(null);
     }
 
     Optional<Path> passphraseFile() {

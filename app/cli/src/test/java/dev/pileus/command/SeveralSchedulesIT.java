@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.backup.internal.BackupFolder;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backupjob.internal.BackupJournal;
 import dev.pileus.model.backupjob.internal.BackupJournals;
 import dev.pileus.model.backupjob.internal.ScheduleTurn;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +35,8 @@ class SeveralSchedulesIT {
     void connect(@OwnCluster("m1") IncusCluster cluster) throws IOException {
         backups = new BackupFixture(cluster, home);
         System.setProperty("pileus.door", Files.createFile(home.resolve("launcher")).toString());
-        backups.client("launch busybox web");
+        backups.client(
+                "init busybox web -c security.privileged=false -c security.idmap.isolated=true");
     }
 
     @AfterEach
@@ -49,17 +52,12 @@ class SeveralSchedulesIT {
         assertThat(schedule("--to=" + offsite, "--on=sunday"))
                 .contains("has 2 schedules")
                 .doesNotContain("replaced");
-        assertThat(schedule("--to=" + offsite, "--before=touch /prepared"))
+        assertThat(schedule("--to=" + offsite, "--consistency=pause"))
                 .contains("replaced the schedule \"2\"", "Sunday");
         assertThat(schedule("--to=" + nas, "--name=weekly", "--keep-last=1"))
                 .contains("status=1", "would delete");
         assertThat(schedule("--name=../x")).contains("status=2");
-        var journal =
-                new BackupJournals(home.resolve("pileus"))
-                        .seenAs(
-                                "unix:" + backups.cluster().socket("m1"),
-                                backups.cluster().fingerprint())
-                        .orElseThrow();
+        var journal = journal();
         assertThat(
                         home.resolve(
                                 "pileus/backups/%1$s/pileus-backup-%1$s-2.service"
@@ -81,9 +79,34 @@ class SeveralSchedulesIT {
         assertThat(schedule("--name=default", "--start-afresh")).contains("status=0");
         assertThat(job(journal, "default")).contains("status=0");
 
+        assertThat(journal.select(Optional.of("2")).settings().consistency().mode())
+                .isEqualTo(Consistency.Mode.PAUSE);
         assertThat(schedule("--remove")).contains("status=1", "--name");
         assertThat(schedule("--remove", "--name=2")).contains(journal.id() + "-2.timer");
         assertThat(job(journal, "2")).contains("status=1", "has no backup job");
+    }
+
+    @Test
+    void aScheduledTestReportsToHealth() {
+        backups.complete();
+        var test = "--test=" + backups.folder();
+        assertThat(schedule(test, "--", "--dry-run")).contains("status=2", "cannot be used");
+        assertThat(schedule(test, "--", "--timeout=0")).contains("status=2");
+        assertThat(schedule(test, "--keep-last=1")).contains("status=2");
+        assertThat(schedule(test, "--", "--command", "exit 3", "web")).contains("status=0");
+
+        assertThat(job(journal(), "test")).contains("status=1", "its check failed");
+        assertThat(connected("check")).contains("The backup test of");
+
+        assertThat(schedule(test, "--name=test", "--", "--command=true")).contains("replaced");
+        assertThat(job(journal(), "test")).contains("status=0");
+        assertThat(connected("check")).doesNotContain("The backup test of");
+    }
+
+    private BackupJournal journal() {
+        return new BackupJournals(home.resolve("pileus"))
+                .seenAs("unix:" + backups.cluster().socket("m1"), backups.cluster().fingerprint())
+                .orElseThrow();
     }
 
     private void waitsForItsTurn(BackupJournal journal, Path folder) throws Exception {

@@ -157,8 +157,14 @@ record BackupActions(
     }
 
     private void setUp() {
+        var existing =
+                BackupStatus.of(context.image()).stream()
+                        .flatMap(status -> status.schedules().stream())
+                        .flatMap(one -> one.setup().stream())
+                        .filter(one -> !one.isTest())
+                        .toList();
         context.open(_ ->
-                new BackupSetupWorkflow(context, job, setup(), suggestedFolder(), browser::list));
+                new BackupSetupWorkflow(context, job, existing, suggestedFolder(), browser::list));
     }
 
     private void prune() {

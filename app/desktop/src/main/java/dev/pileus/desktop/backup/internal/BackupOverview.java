@@ -45,7 +45,25 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                                         schedule(status, setup),
                                         retention(setup)))
                         .orElse(List.of()),
-                Stream.of(fault, replaced, failure).flatMap(Optional::stream).toList());
+                Stream.concat(
+                                Stream.of(fault, replaced, failure).flatMap(Optional::stream),
+                                status.further().stream().map(one -> further(one, now)))
+                        .toList());
+    }
+
+    /// Describes a schedule other than the one on the cards.
+    private static Remark further(BackupStatus status, Instant now) {
+        var setup = status.setup().orElseThrow();
+        boolean current = setup.isTest() || last(status, now).tone() == Tone.OK;
+        return new Remark(
+                current && status.failure().isEmpty() ? Tone.NEUTRAL : Tone.CAUTION,
+                Phrase.of("backupjob.further", setup.words()),
+                new Phrase.Joined(
+                        " ",
+                        Stream.concat(
+                                        Stream.of(schedule(status, setup).detail()),
+                                        status.failure().map(RecordedRun::reason).stream())
+                                .toList()));
     }
 
     private static Card last(BackupStatus status, Instant now) {

@@ -8,6 +8,7 @@ import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSettings;
+import dev.pileus.model.backup.internal.Consistency;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.backupjob.internal.BackupSchedule;
 import dev.pileus.model.backupjob.internal.BackupSetup;
@@ -17,6 +18,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,11 +37,17 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     private static final Phrase SCHEDULER = Phrase.of("backups.setup.scheduler");
 
     private final BackupJob job;
-    private final boolean exists;
+    private final ClusterContext context;
+    private final List<BackupSetup> existing;
     private final Consumer<Path> saved;
     private final FolderInput folder;
-    private final ScopeInputs scope;
-    private final RetentionInputs retention;
+
+    /// The name of the schedule that is changed; empty for a new one.
+    private final ObjectProperty<String> chosen = new SimpleObjectProperty<>("");
+
+    private ScopeInputs scope;
+    private RetentionInputs retention;
+    private ConsistencyInputs consistency;
     private final StringProperty compression = new SimpleStringProperty();
     private final StringProperty time = new SimpleStringProperty();
 
@@ -48,6 +56,8 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
 
     /// A page of the wizard.
     sealed interface Page {
+        record Choose() implements Page {}
+
         record Target() implements Page {}
 
         record Times() implements Page {}
@@ -57,36 +67,52 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
         record Removed(List<String> commands) implements Page {}
     }
 
-    /// Creates the wizard with the values of the current set-up, if there is one.
+    /// Creates the wizard, which first asks which schedule is meant if there is one.
     ///
+    /// @param existing the cluster's schedules of backups
     /// @param saved receives the folder of the new set-up
     BackupSetupWorkflow(
             ClusterContext context,
             BackupJob job,
-            Optional<BackupSetup> current,
+            List<BackupSetup> existing,
             String suggestedFolder,
             Consumer<Path> saved) {
-        super(context.tasks(), new Page.Target());
+        super(context.tasks(), existing.isEmpty() ? new Page.Target() : new Page.Choose());
+        this.context = context;
         this.job = job;
+        this.existing = existing;
         this.saved = saved;
-        exists =
-                current.isPresent()
-                        || BackupStatus.of(context.image())
-                                .filter(BackupStatus::replaced)
-                                .isPresent();
         folder = new FolderInput(suggestedFolder);
+        chosen.set(existing.stream().map(BackupSetup::name).findFirst().orElse(""));
+        watch(List.of(chosen, folder.text(), compression, time, day));
+        load();
+    }
+
+    private Optional<BackupSetup> current() {
+        return existing.stream().filter(one -> one.name().equals(chosen.get())).findFirst();
+    }
+
+    /// Fills the fields with the values of the chosen schedule.
+    private void load() {
+        var current = current();
+        if (!existing.isEmpty()) {
+            folder.text().set(current.map(BackupSetup::folder).orElse(""));
+        }
         scope =
                 new ScopeInputs(
                         current.map(BackupSetup::scope).orElse(BackupScope.EVERYTHING),
                         context.image());
         retention = new RetentionInputs(current);
+        consistency =
+                new ConsistencyInputs(
+                        current.map(BackupSetup::consistency).orElse(Consistency.DEFAULT));
         compression.set(
                 current.map(BackupSetup::compression)
                         .orElse(BackupSettings.COMPRESSIONS.getFirst()));
         var schedule = current.map(BackupSetup::schedule).orElse(BackupSchedule.NIGHTLY);
         time.set(schedule.time().toString());
         day.set(schedule.day().map(DayOfWeek::getValue).orElse(0));
-        watch(List.of(folder.text(), compression, time, day));
+        watch(consistency.inputs());
         watch(scope.inputs());
         watch(retention.inputs());
     }
@@ -104,7 +130,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     @Override
     protected Phrase step(Page page) {
         return switch (page) {
-            case Page.Target _ -> TARGET;
+            case Page.Choose _, Page.Target _ -> TARGET;
             case Page.Times _ -> TIMES;
             case Page.Written _, Page.Removed _ -> SCHEDULER;
         };
@@ -114,11 +140,13 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     protected Node open(Page page, Messages messages, Lifetime shown) {
         var form = new Form(messages, shown);
         switch (page) {
+            case Page.Choose _ -> fillChoice(form);
             case Page.Target _ -> {
                 folder.addTo(form, "backups.folder.target");
                 scope.addTo(form);
                 form.section(Phrase.of("backups.compression"))
                         .select("backup-compression", compression, BackupSettings.COMPRESSIONS);
+                consistency.addTo(form);
             }
             case Page.Times _ -> fillTimes(form);
             case Page.Written(var instructions) -> fillInstructions(form, instructions);
@@ -129,6 +157,24 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                             .add(CopyBox.of(messages, String.join("\n", commands)));
         }
         return form.node();
+    }
+
+    private void fillChoice(Form form) {
+        var options = new ArrayList<Form.Option<String>>();
+        existing.forEach(one ->
+                options.add(
+                        new Form.Option<>(
+                                one.name(),
+                                "backup-schedule-" + one.name(),
+                                Phrase.of("backupjob.wizard.change", one.name()),
+                                one.words())));
+        options.add(
+                new Form.Option<>(
+                        "",
+                        "backup-add",
+                        Phrase.of("backupjob.wizard.add"),
+                        Phrase.of("backupjob.wizard.add.detail")));
+        form.options(chosen, options);
     }
 
     private void fillTimes(Form form) {
@@ -183,7 +229,11 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     @Override
     protected boolean isComplete(Page page) {
         return switch (page) {
-            case Page.Target _ -> folder.path().isPresent() && scope.scope().isPresent();
+            case Page.Choose _ -> true;
+            case Page.Target _ ->
+                    folder.path().isPresent()
+                            && scope.scope().isPresent()
+                            && consistency.value().isPresent();
             case Page.Times _ -> schedule().isPresent() && retention.policy().isPresent();
             case Page.Written _, Page.Removed _ -> false;
         };
@@ -191,21 +241,62 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
 
     @Override
     protected void advance(Page page) {
-        if (page instanceof Page.Target) {
-            show(new Page.Times());
-            return;
+        switch (page) {
+            case Page.Choose _ -> {
+                load();
+                show(new Page.Target());
+            }
+            case Page.Target _ -> show(new Page.Times());
+            default -> {
+                var path = folder.path().orElseThrow();
+                await(
+                        Phrase.of("backups.setup.saving"),
+                        () -> job.journal().hasLostBackups(path),
+                        lost -> {
+                            if (lost) {
+                                askToStartAfresh(path);
+                            } else {
+                                save(false);
+                            }
+                        });
+            }
         }
+    }
+
+    private void askToStartAfresh(Path path) {
+        fail(
+                new WizardError(
+                        Phrase.of("backupjob.wizard.lost", path.toString()),
+                        Phrase.verbatim(""),
+                        Phrase.of("backupjob.wizard.lost.detail"),
+                        Optional.of(
+                                new WizardError.Remedy(
+                                        Phrase.of("backupjob.wizard.afresh"),
+                                        () -> save(true),
+                                        true))));
+    }
+
+    private void save(boolean afresh) {
+        var name = current().map(BackupSetup::name);
         var setup =
                 BackupSetup.of(
                         new BackupSettings(
                                 folder.path().orElseThrow(),
                                 scope.scope().orElseThrow(),
-                                compression.get()),
+                                compression.get(),
+                                consistency.value().orElseThrow()),
                         retention.policy().orElseThrow(),
                         schedule().orElseThrow());
         await(
                 Phrase.of("backups.setup.saving"),
-                () -> job.schedule(setup),
+                () -> {
+                    var journal = job.journal();
+                    if (afresh) {
+                        journal.startAfresh(setup.path());
+                    }
+                    return job.schedule(
+                            setup.named(name.orElseGet(() -> journal.freeName(setup.name()))));
+                },
                 instructions -> {
                     saved.accept(setup.path());
                     show(new Page.Written(instructions));
@@ -214,18 +305,24 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
 
     @Override
     protected Optional<WizardError.Remedy> extra(Page page) {
+        boolean exists =
+                current().isPresent()
+                        || BackupStatus.of(context.image())
+                                .filter(BackupStatus::replaced)
+                                .isPresent();
         return Optional.of(
                         new WizardError.Remedy(
                                 Phrase.of("backups.setup.remove"), this::askToRemove))
-                .filter(_ -> exists && page instanceof Page.Target);
+                .filter(_ -> exists && step(page).equals(TARGET));
     }
 
     private void askToRemove() {
+        var name = current().map(BackupSetup::name);
         Runnable remove =
                 () ->
                         await(
                                 Phrase.of("backups.setup.saving"),
-                                () -> job.unschedule(Optional.empty()),
+                                () -> job.unschedule(name),
                                 commands -> show(new Page.Removed(commands)));
         fail(
                 new WizardError(
