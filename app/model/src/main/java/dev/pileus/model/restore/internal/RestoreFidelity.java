@@ -125,10 +125,15 @@ final class RestoreFidelity {
             name(cautions, "restore.differs.moved", title);
         }
         var exporter = BackupHistory.manifest(backup(item)).cluster().product();
-        if (!exporter.equals("pileus")) {
-            name(notes, "restore.differs.sparse", title);
+        if (exporter.equals("pileus")) {
+            return;
         }
-        if (product == Product.LXD) {
+        name(notes, "restore.differs.sparse", title);
+        // The export of a root that is shifted on disk unshifts the IDs in ACLs, but not the
+        // owners.
+        // LXD also stores these ACLs under a key that no import reads.
+        var shift = RestoreScope.instance(item).setting("volatile.last_state.idmap");
+        if (!shift.isEmpty() && !shift.equals("[]")) {
             name(cautions, "restore.differs.acl", title);
         }
     }

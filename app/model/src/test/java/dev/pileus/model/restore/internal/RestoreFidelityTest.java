@@ -109,6 +109,14 @@ class RestoreFidelityTest {
         assertThat(cautions(plan())).contains("may lose their hard links, ACLs");
     }
 
+    @Test
+    void warnsOfTheAclsOfARootThatIsShiftedOnDisk() {
+        var key = "volatile.last_state.idmap";
+        backup.add(WEB.with(key, "[]")).add(Guest.stopped("db").on("m1").with(key, "[{}]"));
+
+        assertThat(cautions(plan())).contains("shifted the owners on disk: db.");
+    }
+
     private Map<String, Map<String, String>> devices() {
         var upload =
                 (ArchiveImport.OfInstance)
