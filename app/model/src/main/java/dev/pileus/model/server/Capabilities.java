@@ -401,6 +401,26 @@ public final class Capabilities {
         return server.product() == Product.INCUS && !countsImportsTwice();
     }
 
+    /// Returns whether an import unpacks a container before it applies the root disk's size.
+    public boolean importsIntoDefaultSize() {
+        return server.product() == Product.LXD;
+    }
+
+    /// Returns whether an import writes the zeros of a block volume too.
+    public boolean importsZeros() {
+        return server.product() == Product.LXD;
+    }
+
+    /// Returns whether imported snapshots of instances keep their expiry dates.
+    public boolean importsSnapshotExpiry() {
+        return isOurEngine();
+    }
+
+    /// Returns the room for a virtual machine's saved memory while it is imported.
+    public String importedStateSize() {
+        return server.product() == Product.LXD ? "100 MiB" : "500 MiB";
+    }
+
     /// Returns whether an instance counts twice against its project's limits while it is imported,
     /// as on Incus 7.0.2.
     public boolean countsImportsTwice() {

@@ -1,6 +1,5 @@
 package dev.pileus.model.restore.internal;
 
-import dev.pileus.api.Product;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupOmission;
 import dev.pileus.model.backup.internal.Capture;
@@ -109,8 +108,7 @@ final class RestoreFidelity {
 
     private void addInstance(BackupItem item, ImportTarget target, ArchiveSnapshots snapshots) {
         var title = target.key().title();
-        var product = image.server().product();
-        if (snapshots.expiring() && product != Product.PILEUS) {
+        if (snapshots.expiring() && !image.capabilities().importsSnapshotExpiry()) {
             name(notes, "restore.differs.expiry", title);
         }
         var way = ways.computeIfAbsent(target.member(), probe);

@@ -219,7 +219,7 @@ public final class TargetCheck {
     private Optional<ImportLimits> limits(ImportTarget target) {
         return definitions
                 .pool(target.pool())
-                .map(pool -> new ImportLimits(image.server().product(), pool));
+                .map(pool -> new ImportLimits(image.capabilities(), pool));
     }
 
     private Need need(ImportTarget target, boolean isBlock, long bytes, Content content) {

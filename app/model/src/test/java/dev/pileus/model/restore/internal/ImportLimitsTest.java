@@ -2,7 +2,8 @@ package dev.pileus.model.restore.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Product;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.restore.internal.ImportLimits.Content;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -15,7 +16,7 @@ class ImportLimitsTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private static final long GIB = 1L << 30;
 
-    private Product product = Product.INCUS;
+    private Software software = Software.INCUS_NEWEST;
     private Map<String, String> poolKeys = Map.of();
 
     @Test
@@ -34,7 +35,7 @@ class ImportLimitsTest {
         var large = Content.of(GIB, 12 * GIB, 0, false);
         assertThat(check("ceph", false, large)).isEmpty();
 
-        product = Product.LXD;
+        software = Software.LXD_5_0;
         assertThat(check("ceph", false, large)).contains("DANGER", "10GiB", "volume.size");
         assertThat(check("lvm", false, Content.of(GIB, 12 * GIB, 1, false))).contains("CAUTION");
         assertThat(check("lvm", false, Content.of(4 * GIB, 0, 0, false))).contains("CAUTION");
@@ -53,7 +54,9 @@ class ImportLimitsTest {
 
     private String check(String driver, boolean isVirtualMachine, Content content) {
         var root = Map.of("type", "disk", "path", "/", "size", "20GiB");
-        return new ImportLimits(product, SampleBackup.pool(driver, poolKeys, Map.of()).definition())
+        return new ImportLimits(
+                        Scene.of(software, "m1").image().capabilities(),
+                        SampleBackup.pool(driver, poolKeys, Map.of()).definition())
                 .ofInstance("db", isVirtualMachine, Map.of("root", root), content).stream()
                         .map(one -> one.tone() + " " + ENGLISH.text(one.sentences()))
                         .collect(Collectors.joining());
