@@ -92,7 +92,7 @@ class BackupProofIT {
     @RealIncus
     void provesNothingThatItHasNotSeenWorking() throws IOException {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
-            var backups = new BackupFixture(cluster, home);
+            var backups = privileged(cluster);
             for (var name : List.of("changed", "halting", "plain", "uncheckable")) {
                 backups.client("init " + RealCluster.IMAGE + " " + name);
             }
@@ -114,6 +114,7 @@ class BackupProofIT {
                             "default/halting is not proven: restored, but did not run",
                             "default/plain: started; it has no check",
                             "such as host folders: default/plain.",
+                            "Privileged in the backup, but tested unprivileged",
                             "default/uncheckable is not proven: started, but its check did not run",
                             "Check passed: 0. Only started: 1. Not proven: 3.");
             assertThat(inventory(backups)).isEqualTo(before);
@@ -124,10 +125,10 @@ class BackupProofIT {
     @RealIncus
     void removesOnlyItsOwnAfterAKillAndAfterCtrlC() throws Exception {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
-            var backups = new BackupFixture(cluster, home);
+            var backups = privileged(cluster);
             backups.client("init " + RealCluster.IMAGE + " web");
             backups.client("storage volume create default data");
-            backups.client("storage volume attach default data web /data");
+            backups.client("config device add web data disk pool=default source=data path=/data");
             backups.complete();
             backups.client("project create pileus-test-mine");
             backups.client("project create pileus-test-other -c user.pileus.backup.scratch=other");
@@ -149,6 +150,13 @@ class BackupProofIT {
                 processes.forEach(Process::destroyForcibly);
             }
         }
+    }
+
+    /// Lets the test kit's privileged containers start unprivileged too. Only an isolated ID map
+    /// works where Incus and LXD have both added a range to `/etc/subuid`.
+    private BackupFixture privileged(RealCluster cluster) {
+        cluster.client("profile", "set", "default", "security.idmap.isolated=true");
+        return new BackupFixture(cluster, home);
     }
 
     /// Starts a test in another process, and returns when its endless check is running.

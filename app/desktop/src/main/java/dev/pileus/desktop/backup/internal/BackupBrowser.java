@@ -15,6 +15,7 @@ import dev.pileus.model.proof.internal.ProofResults;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import javafx.beans.value.ObservableValue;
 final class BackupBrowser {
     private final ClusterContext context;
     private final Path configuration;
+    private final InstantSource time;
     private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
     private final Map<Path, List<Phrase>> damage = new ConcurrentHashMap<>();
     private Optional<Path> folder = Optional.empty();
@@ -54,7 +56,8 @@ final class BackupBrowser {
         record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
     }
 
-    BackupBrowser(ClusterContext context, Path configuration) {
+    BackupBrowser(ClusterContext context, Path configuration, InstantSource time) {
+        this.time = time;
         this.context = context;
         this.configuration = configuration;
     }
@@ -72,7 +75,10 @@ final class BackupBrowser {
         return switch (shown.get()) {
             case Shown.Opened one -> Optional.of(one.summary());
             case Shown.Listed all ->
-                    all.backups().stream().filter(one -> one.scope().isPresent()).findFirst();
+                    all.backups().stream()
+                            .filter(one -> one.scope().isPresent())
+                            .filter(one -> !StoredBackup.isFuture(one.startedAt(), time.instant()))
+                            .findFirst();
             default -> Optional.empty();
         };
     }
@@ -154,7 +160,8 @@ final class BackupBrowser {
         backups(source)
                 .forEach(backup -> {
                     summaries.add(summary(backup));
-                    if (summaries.getLast().state() != StoredBackup.State.DAMAGED) {
+                    if (summaries.getLast().state() != StoredBackup.State.DAMAGED
+                            && !backup.isFuture(time.instant())) {
                         copies.add(backup);
                     }
                 });

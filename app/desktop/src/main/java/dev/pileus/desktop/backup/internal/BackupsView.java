@@ -34,7 +34,7 @@ public final class BackupsView {
     /// @param configuration the console's configuration directory
     public BackupsView(ClusterContext context, Path configuration, InstantSource time) {
         this.context = context;
-        browser = new BackupBrowser(context, configuration);
+        browser = new BackupBrowser(context, configuration, time);
         verification = new BackupVerification(context, browser);
         var clock = time.withZone(context.shell().messages().get().moments().zone());
         actions =

@@ -3,6 +3,7 @@ package dev.pileus.desktop.backup.internal;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
+import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.proof.internal.NewestCopy;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -66,7 +67,9 @@ final class CopiesTable {
 
     private static Phrase taken(NewestCopy copy) {
         var time = new Phrase.FullMoment(copy.backup().startedAt());
-        return copy.backup().isComplete() ? time : Phrase.of("proof.copy.incomplete", time);
+        return copy.backup().state() == StoredBackup.State.INCOMPLETE
+                ? Phrase.of("proof.copy.incomplete", time)
+                : time;
     }
 
     private static Phrase capture(NewestCopy copy) {

@@ -145,7 +145,8 @@ record InstanceTrial(
         }
         var state = server.instances().state(definition.project(), definition.name());
         if (!List.of(StatusCode.RUNNING, StatusCode.READY).contains(state.statusCode())
-                || state.pid() != pid) {
+                || state.pid() != pid
+                || pid < 0) {
             throw new FailedException(Phrase.of("proof.stopped"));
         }
         return state;

@@ -42,6 +42,7 @@ public final class ProofPlan implements PlannedChange {
     private final ScratchOwner owner;
     private final ScratchProject project;
     private final List<InstanceTrial> trials;
+    private final List<Remark> obstacles;
     private final InstantSource time;
 
     private Runnable ended = () -> {};
@@ -67,6 +68,10 @@ public final class ProofPlan implements PlannedChange {
                         .filter(one -> request.scope().includes(one.project(), one.name()))
                         .map(planner::plan)
                         .toList();
+        obstacles =
+                trials.isEmpty()
+                        ? List.of(Remark.danger("proof.none", backup.id()))
+                        : planner.obstacles();
     }
 
     /// Reads the backup's definitions and what the image lacks, and changes no cluster; blocks.
@@ -154,7 +159,7 @@ public final class ProofPlan implements PlannedChange {
 
     @Override
     public List<Remark> obstacles() {
-        return trials.isEmpty() ? List.of(Remark.danger("proof.none", backup.id())) : List.of();
+        return obstacles;
     }
 
     @Override

@@ -1,19 +1,15 @@
 package dev.pileus.model.proof.internal;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
-import dev.pileus.model.proof.internal.ProofResult.Tested;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,23 +60,6 @@ public record ProofResults(Path shared, Path local) {
                 .distinct()
                 .sorted(Comparator.comparing(ProofResult::testedAt).reversed())
                 .toList();
-    }
-
-    /// Returns whether an instance of a backup failed its last test, or had none within `interval`.
-    public boolean isDue(StoredBackup backup, Duration interval, Instant now) {
-        var all = read();
-        return backup.items().stream()
-                .filter(item -> item.kind() == BackupItem.Kind.INSTANCE)
-                .map(item -> Tested.of(backup, item))
-                .anyMatch(instance ->
-                        all.stream()
-                                .filter(one -> one.instance().equals(instance))
-                                .findFirst()
-                                .filter(last -> last.verdict().isProven())
-                                .map(ProofResult::testedAt)
-                                .filter(time -> !time.isAfter(now))
-                                .filter(time -> time.plus(interval).isAfter(now))
-                                .isEmpty());
     }
 
     /// Stores a result as the newest, even if a wrong clock has dated another one later.

@@ -55,9 +55,12 @@ final class ProofRun {
         try (var _ = owner.lock();
                 var _ = backup.hold()) {
             removeOwnProjects();
+            var results = ProofResults.of(owner.configuration(), backup);
+            // Fails before the first import if no verdict could be stored.
+            var _ = results.read();
             try {
                 project.create(server);
-                runAll(trials, limit, ProofResults.of(owner.configuration(), backup));
+                runAll(trials, limit, results);
             } finally {
                 removeOwnProjects();
             }

@@ -4,7 +4,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -22,6 +24,11 @@ record ScratchProject(String name, String owner) {
     static final String PREFIX = "pileus-test-";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+    /// Servers refuse requests about an instance while it is stopping by itself.
+    private static final Retry WHILE_BUSY =
+            Retry.every(Duration.ofSeconds(1)).times(30).uninterruptibly();
+
     static final String VOLUMES = "features.storage.volumes";
 
     /// Returns the scratch projects of all consoles.
@@ -58,11 +65,19 @@ record ScratchProject(String name, String owner) {
     ///
     /// @param imported the name of an instance that this run has imported, which may lack the mark
     void clear(ServerApi server, String imported) {
+        WHILE_BUSY.run(
+                () -> clearOnce(server, imported),
+                RuntimeException.class,
+                failure ->
+                        failure instanceof FailedException
+                                || (failure instanceof ClientException client
+                                        && client.failure() instanceof Failure.Refused));
+    }
+
+    private void clearOnce(ServerApi server, String imported) {
         for (var instance : server.collections().list(List.of("instances"), name, Instance.class)) {
             if (instance.setting(MARK).equals(owner) || instance.name().equals(imported)) {
-                stop(server, instance.name());
-                OperationWaiter.finish(
-                        server, server.instances().delete(name, instance.name()), TIMEOUT);
+                delete(server, instance.name());
             }
         }
         for (var pool : server.storagePools().list()) {
@@ -79,22 +94,12 @@ record ScratchProject(String name, String owner) {
         server.projects().delete(name);
     }
 
-    private void stop(ServerApi server, String instance) {
-        try {
-            if (!isStopped(server, instance)) {
-                var stop = new InstanceStateChange("stop", 0, true, false);
-                OperationWaiter.finish(
-                        server, server.instances().change(name, instance, stop), TIMEOUT);
-            }
-        } catch (ClientException | FailedException failure) {
-            // The instance may have stopped by itself meanwhile.
-            if (!isStopped(server, instance)) {
-                throw failure;
-            }
+    private void delete(ServerApi server, String instance) {
+        var calls = server.instances();
+        if (calls.get(name, instance).value().statusCode() != StatusCode.STOPPED) {
+            var stop = new InstanceStateChange("stop", 0, true, false);
+            OperationWaiter.finish(server, calls.change(name, instance, stop), TIMEOUT);
         }
-    }
-
-    private boolean isStopped(ServerApi server, String instance) {
-        return server.instances().state(name, instance).statusCode() == StatusCode.STOPPED;
+        OperationWaiter.finish(server, calls.delete(name, instance), TIMEOUT);
     }
 }

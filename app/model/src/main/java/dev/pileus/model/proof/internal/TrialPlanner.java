@@ -49,6 +49,18 @@ record TrialPlanner(
         KeyTranslation keys,
         Function<String, MemberUpload> ways) {
 
+    /// Returns the faults of the request, which must not be recorded as those of a backup.
+    List<Remark> obstacles() {
+        var found = new ArrayList<Remark>();
+        if (!request.pool().isEmpty() && !ImportPlan.pools(image, false).contains(request.pool())) {
+            found.add(Remark.danger("restore.check.pool", request.pool()));
+        }
+        if (!request.member().isEmpty() && !ImportPlan.members(image).contains(request.member())) {
+            found.add(Remark.danger("exports.import.away", request.member()));
+        }
+        return found;
+    }
+
     InstanceTrial plan(BackupItem item) {
         var source = item.instance();
         if (source == null) {
@@ -98,7 +110,7 @@ record TrialPlanner(
                 check.add(definition, target, ConfigRewrite.NONE, item.bytes(), content(item)));
         if (ImportPlan.members(image).contains(target.member())
                 && ways.apply(target.member()) == MemberUpload.CERTIFICATE) {
-            found.add(Remark.neutral("restore.note.certificate", target.member()));
+            found.add(Remark.neutral("restore.note.certificate", item.label()));
         }
         imports.put(item, ArchiveImport.ofReplaced(backup.file(item), target, definition));
         imports.keySet().stream()

@@ -95,10 +95,10 @@ class ProofPlanTest {
     @Test
     void refusesAMemberOrPoolThatTheTargetLacks() {
         request = new ProofRequest(request.scope(), "", request.limit(), "none", "", false);
-        assertThat(planner(WEB).plan(WEB).obstacle()).isPresent();
+        assertThat(planner(WEB).obstacles()).hasSize(1);
 
         request = new ProofRequest(request.scope(), "", request.limit(), "", "m9", false);
-        assertThat(planner(WEB).plan(WEB).obstacle()).isPresent();
+        assertThat(planner(WEB).obstacles()).hasSize(1);
     }
 
     @Test

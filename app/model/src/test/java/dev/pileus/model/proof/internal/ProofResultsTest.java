@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,26 +48,14 @@ class ProofResultsTest {
         add(2, Verdict.PASSED);
 
         assertThat(shown(backup(3, "two"))).isEqualTo("Never");
-        assertThat(results().isDue(backup(3, "two"), Duration.ofDays(7), day(3))).isTrue();
     }
 
     @Test
     void aResultOfAWrongClockDoesNotHideALaterFailure() {
         add(30, Verdict.PASSED);
-        assertThat(results().isDue(FIRST, Duration.ofDays(7), day(2))).isTrue();
         add(2, Verdict.CHECK_FAILED);
 
         assertThat(shown(FIRST)).isEqualTo("2026-11-02: started, but its check failed");
-    }
-
-    @Test
-    void isDueAfterTheIntervalOrAFailure() {
-        add(2, Verdict.PASSED);
-        assertThat(results().isDue(FIRST, Duration.ofDays(7), day(8))).isFalse();
-        assertThat(results().isDue(FIRST, Duration.ofDays(7), day(9))).isTrue();
-
-        add(3, Verdict.CHECK_FAILED);
-        assertThat(results().isDue(FIRST, Duration.ofDays(7), day(4))).isTrue();
     }
 
     @Test
