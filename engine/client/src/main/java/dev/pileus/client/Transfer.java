@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import okhttp3.Call;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -81,9 +82,22 @@ final class Transfer {
         var call = client.newCall(wanted.build());
         call.timeout().clearTimeout();
         try {
-            return call.execute();
+            return run(call);
         } catch (IOException e) {
             throw lost(e);
+        }
+    }
+
+    /// Executes a call. OkHttp throws an undeclared `InterruptedException` while it connects.
+    private static Response run(Call call) throws IOException {
+        try {
+            return call.execute();
+        } catch (Exception e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+                throw new IOException(e);
+            }
+            throw e;
         }
     }
 
@@ -130,7 +144,7 @@ final class Transfer {
         var wanted = newRequest().header("Connection", "Upgrade").header("Upgrade", protocol);
         var client = calls.transport().wire().clientForChanges(endpoint).newBuilder();
         var call = client.addNetworkInterceptor(talk).build().newCall(wanted.build());
-        try (var response = call.execute()) {
+        try (var response = run(call)) {
             var handedOver = response.socket();
             if (handedOver != null) {
                 handedOver.getSource().close();

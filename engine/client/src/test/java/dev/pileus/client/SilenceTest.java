@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.StoragePool.NewStoragePool;
@@ -158,6 +159,25 @@ class SilenceTest {
             assertThat(FirstContact.presentedBy(server.endpoint(), SHORT))
                     .isEqualTo(server.identity().certificate());
             assertThat(server.requests()).isZero();
+        }
+    }
+
+    @Test
+    void interruptEndsATransferThatIsStillConnecting() throws Exception {
+        try (var silent = new ServerSocket(0);
+                var client =
+                        ServerClient.open(
+                                settings(new Endpoint.Https("127.0.0.1", silent.getLocalPort())))) {
+            Thread.currentThread().interrupt();
+
+            var thrown =
+                    catchThrowable(() -> client.images().download("default", "a", (_, _) -> {}));
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(thrown)
+                    .isInstanceOfSatisfying(
+                            ClientException.class,
+                            e -> assertThat(e.failure()).isEqualTo(new Failure.Interrupted()));
         }
     }
 
