@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -166,8 +167,12 @@ class BackupJourneyIT {
                         new Entity.Project("default"))) {
             window.act("backups.do.selected", subject);
             window.click("#wizard-next");
-            window.awaitSaid("uploads@m1");
-            assertThat(window.says("default/db")).isEqualTo(subject instanceof Entity.Project);
+            window.awaitClickable("#plan-cancel");
+            // The view behind the dialog names instances too.
+            Supplier<String> plan = () -> String.join("\n", window.saidIn(".dialog-card"));
+            window.awaitShown("the volume in the plan", () -> plan.get().contains("uploads@m1"));
+            assertThat(plan.get().contains("default/db"))
+                    .isEqualTo(subject instanceof Entity.Project);
             Desktop.act(window.console().shell()::closeDialog);
         }
     }
