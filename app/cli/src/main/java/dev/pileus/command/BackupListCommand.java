@@ -56,7 +56,7 @@ final class BackupListCommand extends ConsoleCommand {
             invocation.println(Phrase.of("backup.none", from.toString()));
         } else if (id.isEmpty()) {
             var heads =
-                    Stream.of("id", "state", "cluster", "scope", "archives", "size")
+                    Stream.of("id", "state", "cluster", "scope", "archives", "size", "running")
                             .map(head -> messages.text("backup.list." + head))
                             .toList();
             Printable.table(
@@ -73,6 +73,7 @@ final class BackupListCommand extends ConsoleCommand {
                                             List.of(
                                                     item.label(),
                                                     messages.quantities().bytes(item.bytes()),
+                                                    messages.text(item.capture().words()),
                                                     item.file()))
                                     .toList())
                     .forEach(invocation::println);
@@ -89,7 +90,15 @@ final class BackupListCommand extends ConsoleCommand {
                 manifest.map(one -> one.cluster().name()).orElse(""),
                 manifest.map(one -> messages.text(one.scope().words())).orElse(""),
                 manifest.map(one -> messages.quantities().number(one.items().size())).orElse(""),
-                manifest.map(one -> messages.quantities().bytes(one.bytes())).orElse(""));
+                manifest.map(one -> messages.quantities().bytes(one.bytes())).orElse(""),
+                manifest.map(one ->
+                                messages.quantities()
+                                        .number(
+                                                one.items().stream()
+                                                        .filter(item ->
+                                                                !item.capture().isOneMoment())
+                                                        .count()))
+                        .orElse(""));
     }
 
     /// Adds the manifest without the server's records, whose configuration may hold secrets.

@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pileus backup run`: takes a backup. Asks nothing, since it changes no instance or volume.
+/// `pileus backup run`: takes a backup. Asks nothing, since it leaves instances and volumes as it
+/// found them.
 @Command(
         name = "run",
         description = {

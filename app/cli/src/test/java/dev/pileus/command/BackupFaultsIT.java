@@ -271,18 +271,6 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
         }
     }
 
-    @Test
-    void refusesADirectExportThatBreaksOff() throws Exception {
-        var run = held("gzip");
-        ProcessHandle.of(Long.parseLong(Files.readString(tools.resolve("pid")).strip()))
-                .orElseThrow()
-                .children()
-                .forEach(ProcessHandle::destroyForcibly);
-
-        assertThat(run.waitFor()).isEqualTo(1);
-        assertThat(BackupFixture.omissions(backups.latest())).containsExactly("failed default/web");
-    }
-
     /// Lets the server's disk fill up just before an archive's end, and returns the run's output.
     private static String withFullServer(BackupFixture backups) throws IOException {
         long size = backups.complete("--compression=zstd").items().getFirst().bytes();

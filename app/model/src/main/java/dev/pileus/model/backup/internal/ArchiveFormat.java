@@ -47,32 +47,39 @@ public enum ArchiveFormat {
         return this != NONE && this != ISO;
     }
 
-    /// Reads all of an archive.
+    /// Reads all of an archive, and returns its unpacked size; 0 for zstd and xz.
     ///
     /// @throws IOException if it is truncated or malformed
-    public void readToEnd(InputStream archive) throws IOException {
+    public long readToEnd(InputStream archive) throws IOException {
         var input = new BufferedInputStream(archive, BUFFER);
-        switch (this) {
+        return switch (this) {
             case GZIP -> {
                 try (var plain = new GZIPInputStream(archive, BUFFER)) {
-                    readTar(new BufferedInputStream(plain, BUFFER));
+                    long size = readTar(new BufferedInputStream(plain, BUFFER));
                     drain(archive);
+                    yield size;
                 }
             }
-            case ZSTD -> readZstd(new DataInputStream(input));
-            case XZ -> readXz(input);
+            case ZSTD -> {
+                readZstd(new DataInputStream(input));
+                yield 0;
+            }
+            case XZ -> {
+                readXz(input);
+                yield 0;
+            }
             case NONE -> readTar(input);
             case ISO -> drain(input);
-        }
+        };
     }
 
-    private static void readTar(InputStream input) throws IOException {
+    private static long readTar(InputStream input) throws IOException {
         try (var tar = new TarReader(input)) {
             while (tar.next().isPresent()) {
                 tar.finishEntry();
             }
+            return tar.position() + drain(input);
         }
-        drain(input);
     }
 
     /// Follows the frame and block headers of RFC 8878, without decompressing.
@@ -123,7 +130,7 @@ public enum ArchiveFormat {
         return more;
     }
 
-    private static void drain(InputStream input) throws IOException {
-        input.transferTo(OutputStream.nullOutputStream());
+    private static long drain(InputStream input) throws IOException {
+        return input.transferTo(OutputStream.nullOutputStream());
     }
 }

@@ -10,6 +10,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
+import dev.pileus.model.pause.internal.Interruptions;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -35,6 +36,7 @@ public final class BackupPlan implements PlannedChange {
     /// Allows for lists that wait for a dead member.
     private static final Timeouts PATIENT = Timeouts.DEFAULT.patient(Duration.ofMinutes(1));
 
+    private final ClusterConnection connection;
     private final BackupPreview preview;
     private final Instant preparedAt;
     private final InstantSource time;
@@ -54,7 +56,12 @@ public final class BackupPlan implements PlannedChange {
     }
 
     private BackupPlan(
-            BackupPreview preview, Instant preparedAt, InstantSource time, Completion completion) {
+            ClusterConnection connection,
+            BackupPreview preview,
+            Instant preparedAt,
+            InstantSource time,
+            Completion completion) {
+        this.connection = connection;
         this.preview = preview;
         this.preparedAt = preparedAt;
         this.time = time;
@@ -68,7 +75,8 @@ public final class BackupPlan implements PlannedChange {
             ClusterConnection connection, BackupSettings settings, InstantSource time) {
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
-        var room = BackupRoom.read(api, survey, settings);
+        var capture = capture(survey, settings);
+        var room = BackupRoom.read(api, survey, capture, settings);
         var obstacles =
                 Stream.concat(
                                 folderFault(settings.folder()).or(room::obstacle).stream(),
@@ -76,8 +84,17 @@ public final class BackupPlan implements PlannedChange {
                         .toList();
         var preview =
                 new BackupPreview(
-                        ConnectionNames.obvious(connection), settings, survey, room, obstacles);
-        return new BackupPlan(preview, time.instant(), time, new Completion() {});
+                        ConnectionNames.obvious(connection),
+                        settings,
+                        survey,
+                        capture,
+                        room,
+                        obstacles);
+        return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
+    }
+
+    private static CapturePlan capture(BackupSurvey survey, BackupSettings settings) {
+        return new CapturePlan(survey.inventory(), survey.candidates(), settings.consistency());
     }
 
     /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
@@ -103,7 +120,7 @@ public final class BackupPlan implements PlannedChange {
 
     /// Returns this plan with another continuation.
     public BackupPlan then(Completion next) {
-        return new BackupPlan(preview, preparedAt, time, next);
+        return new BackupPlan(connection, preview, preparedAt, time, next);
     }
 
     public BackupSettings settings() {
@@ -118,10 +135,6 @@ public final class BackupPlan implements PlannedChange {
     /// Returns the backup that the run is expected to store, without sizes and checksums.
     public StoredBackup expected() {
         var id = BackupFolder.ID.format(preparedAt);
-        var items =
-                preview.survey().candidates().stream()
-                        .map(one -> one.stored("archive", 0, ""))
-                        .toList();
         var manifest =
                 new BackupManifest(
                         BackupManifest.VERSION,
@@ -129,7 +142,7 @@ public final class BackupPlan implements PlannedChange {
                         preparedAt,
                         cluster(),
                         settings().scope(),
-                        items,
+                        preview.capture().expected(),
                         preview.survey().omissions());
         return new StoredBackup(
                 id,
@@ -171,33 +184,49 @@ public final class BackupPlan implements PlannedChange {
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var api = permit.server().within(PATIENT);
+        try (var interruptions = new Interruptions(connection, api, time)) {
+            return run(api, interruptions, progress);
+        }
+    }
+
+    private Outcome run(ServerApi api, Interruptions interruptions, Progress progress) {
         var folder = new BackupFolder(settings().folder());
+        // Comes first, so that no fault of the folder leaves an instance paused.
+        boolean resumed = interruptions.recover();
         try {
             refuse(folderFault(folder.path()).stream().toList());
             OwnerFiles.createFolder(folder.path());
             try (var _ = folder.lock()) {
-                return take(permit.server().within(PATIENT), folder, progress);
+                return take(api, folder, interruptions, resumed, progress);
             }
         } catch (IOException e) {
-            return failed(folder.unwritable(e).words());
+            return failed(folder.unwritable(e).words(), interruptions);
         } catch (ClientException | FailedException e) {
-            return failed(ErrorTexts.of(e));
+            return failed(ErrorTexts.of(e), interruptions);
         }
     }
 
-    private Outcome take(ServerApi api, BackupFolder folder, Progress progress) throws IOException {
+    private Outcome take(
+            ServerApi api,
+            BackupFolder folder,
+            Interruptions interruptions,
+            boolean resumed,
+            Progress progress)
+            throws IOException {
         var started = time.instant();
         progress.tell(Phrase.of("backup.preparing"), -1);
-        boolean stale = started.isAfter(preparedAt.plus(STALE));
+        boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
         var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
+        var capture = stale ? capture(survey, settings()) : preview.capture();
         var source = survey.source(preview.cluster());
         var staged = new StagedExports(folder, api, source.certificate(), time);
         staged.clearAll();
         // Measures a shortage again, which the leftovers of a killed run may have caused.
         var room =
                 stale || !preview.room().refused().isEmpty()
-                        ? BackupRoom.read(api, survey, settings())
+                        ? BackupRoom.read(api, survey, capture, settings())
                         : preview.room();
         refuse(room.obstacle().stream().toList());
         try (var draft = BackupDraft.begin(folder, started)) {
@@ -208,9 +237,10 @@ public final class BackupPlan implements PlannedChange {
             var queue =
                     new ExportQueue(
                             new ArchiveDownload(api, survey, settings(), draft, staged, reads),
+                            capture,
+                            interruptions,
                             room,
-                            progress,
-                            reads);
+                            progress);
             var items = queue.run();
             new ClusterExport(api, survey, draft, reads, progress).run();
             var omissions = ConcurrentChanges.review(api, survey, reads);
@@ -227,6 +257,8 @@ public final class BackupPlan implements PlannedChange {
                             draft.attachments());
             var backup = draft.publish(manifest, definitions);
             var remarks = new ArrayList<>(backup.remarks());
+            remarks.addAll(capture.remarks());
+            remarks.addAll(interruptions.remarks());
             if (leftovers > 0) {
                 remarks.add(Remark.caution("backup.leftovers", leftovers));
             }
@@ -250,8 +282,14 @@ public final class BackupPlan implements PlannedChange {
         }
     }
 
-    private Outcome failed(Phrase reason) {
+    private Outcome failed(Phrase reason, Interruptions interruptions) {
         completion.failed(reason);
-        return Outcome.failed(List.of(new Remark(Tone.DANGER, Phrase.of("backup.failed"), reason)));
+        return Outcome.failed(
+                Stream.concat(
+                                Stream.of(
+                                        new Remark(
+                                                Tone.DANGER, Phrase.of("backup.failed"), reason)),
+                                interruptions.remarks().stream())
+                        .toList());
     }
 }

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.internal;
 
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -16,11 +15,13 @@ record BackupPreview(
         String cluster,
         BackupSettings settings,
         BackupSurvey survey,
+        CapturePlan capture,
         BackupRoom room,
         List<Remark> obstacles) {
 
     boolean isIncomplete() {
         return !room.refused().isEmpty()
+                || !capture.refused().isEmpty()
                 || !survey.blockingProjects().isEmpty()
                 || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
     }
@@ -37,13 +38,7 @@ record BackupPreview(
         cautions.addAll(survey.settingsNotes());
         survey.blockingProjects()
                 .forEach(project -> cautions.add(Remark.danger("backup.plan.blocked", project)));
-        if (survey.candidates().stream().anyMatch(BackupCandidate::running)) {
-            cautions.add(
-                    new Remark(
-                            Tone.NEUTRAL,
-                            Phrase.of("backup.plan.running"),
-                            Phrase.of("backup.plan.running.detail")));
-        }
+        cautions.addAll(new CapturePreview(capture, room, settings).remarks());
         return cautions;
     }
 
@@ -74,7 +69,8 @@ record BackupPreview(
                 one.label(),
                 messages.text(
                         one.volume() == null ? "backup.plan.instance" : "backup.plan.volume",
-                        one.running() ? 1 : 0),
+                        one.running() && !capture.refused().containsKey(one.label()) ? 1 : 0,
+                        messages.text(Capture.of(capture.method(one)).words())),
                 one.member(),
                 size == null
                         ? messages.text("backup.plan.size.unknown")

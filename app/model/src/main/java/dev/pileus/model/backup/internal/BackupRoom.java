@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ import tools.jackson.databind.JsonNode;
 /// @param sizes in bytes, by label; all images count as one
 /// @param required the bytes without which the folder is refused
 /// @param staged by member, the labels of the archives that it stores before their download
+/// @param doubled the labels of those that it stores with a temporary snapshot
+/// @param previous by label, the newest archive in the folder
 /// @param memberFree by member, the space where it stores them
 record BackupRoom(
         Map<String, Long> sizes,
@@ -32,11 +35,16 @@ record BackupRoom(
         long required,
         OptionalLong folderFree,
         Map<String, List<String>> staged,
+        Set<String> doubled,
+        Map<String, BackupItem> previous,
         Map<String, StagingSpace> memberFree) {
     private static final int NAMED = 5;
 
-    static BackupRoom read(ServerApi api, BackupSurvey survey, BackupSettings settings) {
-        var sizes = previous(survey, settings);
+    static BackupRoom read(
+            ServerApi api, BackupSurvey survey, CapturePlan capture, BackupSettings settings) {
+        var previous = previous(survey, settings);
+        var sizes = new HashMap<String, Long>();
+        previous.forEach((label, item) -> sizes.put(label, item.bytes()));
         // The run first removes the draft of a killed one, which frees an unknown amount.
         long required =
                 sizes.isEmpty() || !new BackupFolder(settings.folder()).partial().isEmpty()
@@ -51,7 +59,11 @@ record BackupRoom(
                 .forEach((one, size) -> sizes.put(one.label(), size));
         var staged =
                 survey.candidates().stream()
-                        .filter(one -> !survey.streams(one.format(settings)))
+                        .filter(one ->
+                                !survey.streams(
+                                        capture.takesSnapshot(one)
+                                                ? ArchiveFormat.GZIP
+                                                : one.format(settings)))
                         .collect(
                                 Collectors.groupingBy(
                                         survey::exporter,
@@ -67,7 +79,17 @@ record BackupRoom(
         int unsized = survey.candidates().size() - sizes.size();
         sizes.put("/1.0/images", survey.imageBytes());
         return new BackupRoom(
-                sizes, unsized, required, free(settings.folder()), staged, memberFree);
+                sizes,
+                unsized,
+                required,
+                free(settings.folder()),
+                staged,
+                survey.candidates().stream()
+                        .filter(capture::takesSnapshot)
+                        .map(BackupCandidate::label)
+                        .collect(Collectors.toSet()),
+                previous,
+                memberFree);
     }
 
     /// Returns the free bytes of a folder, or else of its parent. Some shares report no capacity.
@@ -78,11 +100,11 @@ record BackupRoom(
                 : OptionalLong.empty();
     }
 
-    /// Returns, by label, the size of each candidate's newest archive of the same format.
-    private static Map<String, Long> previous(BackupSurvey survey, BackupSettings settings) {
-        var sizes = new HashMap<String, Long>();
+    /// Returns, by label, each candidate's newest archive of the same format.
+    private static Map<String, BackupItem> previous(BackupSurvey survey, BackupSettings settings) {
+        var items = new HashMap<String, BackupItem>();
         if (!Files.isDirectory(settings.folder()) || !Files.isReadable(settings.folder())) {
-            return sizes;
+            return items;
         }
         var extensions = new HashMap<DataIdentity, String>();
         survey.candidates()
@@ -92,15 +114,15 @@ record BackupRoom(
                 .stream()
                         .flatMap(one -> one.manifest().stream())
                         .filter(one -> one.cluster().certificate().equals(certificate))
-                        .takeWhile(_ -> sizes.size() < extensions.size())
+                        .takeWhile(_ -> items.size() < extensions.size())
                         .flatMap(one -> one.items().stream())
                         .forEach(item -> {
                             var extension = extensions.get(item.identity());
                             if (extension != null && item.file().endsWith(extension)) {
-                                sizes.putIfAbsent(item.label(), item.bytes());
+                                items.putIfAbsent(item.label(), item);
                             }
                         });
-        return sizes;
+        return items;
     }
 
     private static Optional<Long> usage(ServerApi api, BackupCandidate one) {
@@ -166,7 +188,13 @@ record BackupRoom(
     }
 
     private long size(String label) {
-        return sizes.getOrDefault(label, 0L);
+        return sizes.getOrDefault(label, 0L) * (doubled.contains(label) ? 2 : 1);
+    }
+
+    /// Returns the best guess at the size of the files; 0 if there is none.
+    long unpackedSize(String label) {
+        var last = previous.get(label);
+        return Math.max(sizes.getOrDefault(label, 0L), last == null ? 0 : last.unpackedBytes());
     }
 
     /// Returns the verdicts on both sides, apart from the [#obstacle].

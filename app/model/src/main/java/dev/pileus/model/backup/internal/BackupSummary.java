@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 ///
 /// @param cluster empty without a manifest
 /// @param scope empty without a manifest
-/// @param remarks the damage, then what is missing, then what no backup holds
+/// @param remarks the damage, then what is missing, then what no backup holds, then what was read
+///   while running
 public record BackupSummary(
         Path directory,
         Instant startedAt,
@@ -53,7 +54,9 @@ public record BackupSummary(
                 manifest.map(BackupManifest::scope),
                 backup.items().size(),
                 manifest.map(BackupManifest::bytes).orElse(0L),
-                Stream.concat(problems, omissions).toList());
+                Stream.of(problems, omissions, Capture.remarks(backup.items()).stream())
+                        .flatMap(some -> some)
+                        .toList());
     }
 
     public Tone tone() {

@@ -7,12 +7,15 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// How the data of an archive was read.
 ///
 /// @param pauseMillis how long the backup paused or stopped the instances; 0 if it did not
-public record Capture(Method method, long pauseMillis) {
+/// @param mayLackAttributes whether extended attributes that its snapshot lacks were not all found
+public record Capture(Method method, long pauseMillis, boolean mayLackAttributes) {
     private static final int NAMED = 10;
 
     /// The state of the data while it was read.
@@ -38,6 +41,10 @@ public record Capture(Method method, long pauseMillis) {
         Objects.requireNonNull(method, "method");
     }
 
+    public Capture(Method method, long pauseMillis) {
+        this(method, pauseMillis, false);
+    }
+
     public static Capture of(Method method) {
         return new Capture(method, 0);
     }
@@ -54,27 +61,39 @@ public record Capture(Method method, long pauseMillis) {
                 : Phrase.of("backup.capture." + method.id());
     }
 
-    /// Returns the cautions, each with its remedy, for the archives that do not show one moment.
+    /// Returns the cautions, each with its remedy, for the archives that do not show one moment or
+    /// may lack attributes.
     public static List<Remark> remarks(List<BackupItem> items) {
-        return Stream.of(Method.RUNNING, Method.SEPARATE)
-                .flatMap(method -> remark(method, items))
+        return Stream.of(
+                        remark(
+                                items,
+                                one -> one.method == Method.RUNNING,
+                                "backup.capture.running.caution",
+                                "backup.capture.remedy"),
+                        remark(
+                                items,
+                                one -> one.method == Method.SEPARATE,
+                                "backup.capture.separate.caution",
+                                "backup.capture.remedy"),
+                        remark(
+                                items,
+                                Capture::mayLackAttributes,
+                                "backup.capture.attributes",
+                                "backup.capture.attributes.remedy"))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Stream<Remark> remark(Method method, List<BackupItem> items) {
+    private static Optional<Remark> remark(
+            List<BackupItem> items, Predicate<Capture> concerned, String key, String remedy) {
         var labels =
                 items.stream()
-                        .filter(item -> item.capture().method() == method)
+                        .filter(item -> concerned.test(item.capture()))
                         .map(BackupItem::label)
                         .toList();
+        var headline = Phrase.of(key, Phrase.firstOf(labels, NAMED, ", "));
         return labels.isEmpty()
-                ? Stream.empty()
-                : Stream.of(
-                        new Remark(
-                                Tone.CAUTION,
-                                Phrase.of(
-                                        "backup.capture." + method.id() + ".caution",
-                                        Phrase.firstOf(labels, NAMED, ", ")),
-                                Phrase.of("backup.capture.remedy")));
+                ? Optional.empty()
+                : Optional.of(new Remark(Tone.CAUTION, headline, Phrase.of(remedy)));
     }
 }

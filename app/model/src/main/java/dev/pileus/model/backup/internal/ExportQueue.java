@@ -2,9 +2,11 @@ package dev.pileus.model.backup.internal;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.model.backup.internal.BackupOmission.Reason;
+import dev.pileus.model.backup.internal.CaptureGroup.Disk;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.pause.internal.Interruptions;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -41,6 +43,8 @@ final class ExportQueue {
 
     private final ArchiveDownload download;
     private final List<BackupCandidate> candidates;
+    private final CapturePlan capture;
+    private final Interruptions interruptions;
     private final BackupRoom room;
     private final PlannedChange.Progress progress;
     private final SurveyReads reads;
@@ -49,30 +53,32 @@ final class ExportQueue {
     private final Map<String, Long> received = new ConcurrentHashMap<>();
     private volatile boolean cancelled;
 
-    /// Prepares the exports.
-    ///
-    /// @param reads receives the omissions
     ExportQueue(
             ArchiveDownload download,
+            CapturePlan capture,
+            Interruptions interruptions,
             BackupRoom room,
-            PlannedChange.Progress progress,
-            SurveyReads reads) {
+            PlannedChange.Progress progress) {
+        this.capture = capture;
+        this.interruptions = interruptions;
         this.download = download;
         this.candidates = download.survey().candidates();
         this.room = room;
         this.progress = progress;
-        this.reads = reads;
+        this.reads = download.reads();
     }
 
     /// Blocks until all exports have ended or the user cancels, and returns those that succeeded.
     List<BackupItem> run() {
         failures.putAll(room.refused());
+        failures.putAll(capture.refused());
         var byMember =
-                candidates.stream()
-                        .filter(one -> !failures.containsKey(one.label()))
+                capture.groups().stream()
+                        .map(group -> group.without(failures.keySet()))
+                        .filter(group -> !group.disks().isEmpty())
                         .collect(
                                 Collectors.groupingBy(
-                                        download.survey()::exporter,
+                                        this::exporter,
                                         TreeMap::new,
                                         Collectors.toCollection(ConcurrentLinkedQueue::new)));
         // Uses virtual threads, whose blocked reads an interrupt ends.
@@ -87,7 +93,7 @@ final class ExportQueue {
                 }
             }
             workers.shutdown();
-            cancelled = !await(workers);
+            cancelled = !await(workers) || progress.isStopped();
             workers.shutdownNow();
         }
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
@@ -131,28 +137,50 @@ final class ExportQueue {
         return false;
     }
 
-    private void work(Queue<BackupCandidate> queue) {
-        for (var one = queue.poll(); one != null && !cancelled; one = queue.poll()) {
-            var label = one.label();
-            progress.tell(label, new State(Phrase.of("plan.stage.running"), Tone.OK));
-            try {
-                items.put(label, download.export(one, bytes -> received.put(label, bytes)));
+    private void work(Queue<CaptureGroup> queue) {
+        for (var group = queue.poll(); group != null && !cancelled; group = queue.poll()) {
+            group.disks()
+                    .forEach(one ->
+                            progress.tell(
+                                    one.label(),
+                                    new State(Phrase.of("plan.stage.running"), Tone.OK)));
+            try (var session = new CaptureSession(group, download)) {
+                session.begin(interruptions, () -> cancelled || progress.isStopped());
+                group.disks().stream()
+                        .takeWhile(_ -> !cancelled)
+                        .forEach(one -> export(session, one, queue));
             } catch (RuntimeException failure) {
-                if (cancelled) {
-                    return;
-                }
-                LOG.warn("Cannot export {}", label, failure);
-                failures.put(label, ErrorTexts.reason(ErrorTexts.of(failure)));
-                // Gives up on a lost member, instead of waiting for a timeout for each of its
-                // exports.
-                if (failure instanceof ClientException
-                        && BackupSurvey.probe(download.api(), one.member()).isEmpty()) {
-                    queue.clear();
-                    reads.omit(Reason.UNREACHABLE, download.survey().exporter(one), "");
-                }
+                group.disks().forEach(one -> fail(one.candidate(), failure, queue));
             }
-            progress.tell(label, finalState(one));
         }
+    }
+
+    private void export(CaptureSession session, Disk one, Queue<CaptureGroup> queue) {
+        try {
+            items.put(one.label(), session.export(one, bytes -> received.put(one.label(), bytes)));
+            progress.tell(one.label(), State.DONE);
+        } catch (RuntimeException failure) {
+            fail(one.candidate(), failure, queue);
+        }
+    }
+
+    private void fail(BackupCandidate one, RuntimeException failure, Queue<CaptureGroup> queue) {
+        if (cancelled || progress.isStopped() || items.containsKey(one.label())) {
+            return;
+        }
+        LOG.warn("Cannot export {}", one.label(), failure);
+        failures.put(one.label(), ErrorTexts.reason(ErrorTexts.of(failure)));
+        // Gives up on a lost member, instead of waiting for a timeout for each of its exports.
+        if (failure instanceof ClientException
+                && BackupSurvey.probe(download.api(), one.member()).isEmpty()) {
+            queue.removeIf(group -> exporter(group).equals(download.survey().exporter(one)));
+            reads.omit(Reason.UNREACHABLE, download.survey().exporter(one), "");
+        }
+        progress.tell(one.label(), finalState(one));
+    }
+
+    private String exporter(CaptureGroup group) {
+        return download.survey().exporter(group.disks().getFirst().candidate());
     }
 
     private void report() {

@@ -20,14 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// The journal of the temporary backups that runs into one folder create on servers. Each is noted
-/// in a file before it is requested. Only noted backups are ever deleted, so never a user's, nor
-/// that of a run into another folder. The caller holds the folder's lock.
+/// The journal of the temporary backups and snapshots that runs into one folder create on servers.
+/// Each is noted in a file before it is requested. Only noted ones are ever deleted, so never a
+/// user's, nor that of a run into another folder. The caller holds the folder's lock.
 ///
 /// @param cluster the fingerprint of the cluster's certificate
 record StagedExports(BackupFolder folder, ServerApi api, String cluster, InstantSource time) {
     private static final int VERSION = 1;
-    private static final Pattern NOTE = Pattern.compile("\\.(pileus-[0-9a-f-]{36})\\.staged");
+    private static final Pattern SNAPSHOT = Pattern.compile("pileus-backup-[0-9a-f]{12}");
+    private static final Pattern NOTE =
+            Pattern.compile("\\.(pileus-[0-9a-f-]{36}|" + SNAPSHOT + ")\\.staged");
 
     /// The age from which the server has deleted a backup itself, since it has expired.
     private static final Duration EXPIRED = Duration.ofDays(2);
@@ -42,7 +44,20 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
 
     /// Notes a backup that is about to be requested, and returns its name.
     String add(ExportSource source) throws IOException {
-        var name = "pileus-" + UUID.randomUUID();
+        return note("pileus-" + UUID.randomUUID(), source);
+    }
+
+    /// Notes a snapshot likewise. Its name is short, since LVM limits that of a volume.
+    String addSnapshot(ExportSource source) throws IOException {
+        return note("pileus-backup-" + UUID.randomUUID().toString().substring(24), source);
+    }
+
+    /// Returns whether a snapshot is of a run into any folder.
+    static boolean isTemporarySnapshot(String name) {
+        return SNAPSHOT.matcher(name).matches();
+    }
+
+    private String note(String name, ExportSource source) throws IOException {
         OwnerFiles.write(
                 file(name),
                 Json.mapper()
@@ -50,7 +65,7 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
         return name;
     }
 
-    /// Deletes all noted backups of this cluster, and returns how many may remain.
+    /// Deletes all that is noted for this cluster, and returns how many may remain.
     int clearAll() {
         return (int)
                 folder.entries().stream()
@@ -69,13 +84,23 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
                 if (note.get().version() != VERSION || !note.get().cluster().equals(cluster)) {
                     return true;
                 }
-                api.backups().delete(note.get().source(), name);
+                delete(note.get().source(), name);
             }
             Files.delete(file(name));
             return true;
         } catch (ClientException | IOException failed) {
             LOG.debug("Cannot clear the temporary backup {}: {}", name, failed.getMessage());
             return failed instanceof ClientException refusal && refusal.isNotFound();
+        }
+    }
+
+    private void delete(ExportSource source, String name) {
+        if (isTemporarySnapshot(name)) {
+            api.collections()
+                    .at(source.member())
+                    .delete(source.path("snapshots", name), source.project());
+        } else {
+            api.backups().delete(source, name);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BackupRoomTest {
@@ -53,6 +54,8 @@ class BackupRoomTest {
                 required,
                 OptionalLong.of(60),
                 Map.of("m1", List.of("a", "b", "c")),
+                Set.of(),
+                Map.of(),
                 free);
     }
 

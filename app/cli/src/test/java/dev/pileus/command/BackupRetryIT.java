@@ -1,0 +1,233 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.model.backup.internal.Capture;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Changes under an export or a snapshot on Incus. Wrappers of the server's programs hold it at a
+/// known point: an export after its first 200 KiB, a snapshot before it copies.
+@RealIncus
+class BackupRetryIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String COMPRESSOR =
+            """
+            #!/bin/sh
+            mv %1$s/export %1$s/taken 2>/dev/null || exec /usr/bin/gzip "$1"
+            /usr/bin/gzip -c | {
+                dd bs=1k count=200 iflag=fullblock status=none
+                echo $$ >%1$s/pid && touch %1$s/held
+                while [ -e %1$s/held ]; do sleep 0.05; done
+                cat
+            }
+            """;
+    private static final String RSYNC =
+            """
+            #!/bin/sh
+            mv %1$s/snapshot %1$s/held 2>/dev/null && while [ -e %1$s/held ]; do sleep 0.05; done
+            exec /usr/bin/rsync "$@"
+            """;
+
+    @TempDir static Path tools;
+    private static IncusCluster cluster;
+
+    @TempDir Path home;
+    private BackupFixture backups;
+    private @Nullable CompletableFuture<InProcessCommand.Result> run;
+
+    @BeforeAll
+    static void startCluster() throws IOException {
+        for (var name : List.of("gzip", "pigz", "rsync")) {
+            var script = (name.equals("rsync") ? RSYNC : COMPRESSOR).formatted(tools);
+            Files.setPosixFilePermissions(
+                    Files.writeString(tools.resolve(name), script),
+                    PosixFilePermissions.fromString("rwx------"));
+        }
+        cluster = IncusCluster.start(ClusterOptions.size(1));
+        cluster.stopDaemon("m1");
+        cluster.wrapDaemon("m1", "sh", "-c", "PATH=" + tools + ":$PATH exec \"$@\"", "sh");
+        cluster.startDaemon("m1");
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void createInstance() {
+        backups = new BackupFixture(cluster, home);
+        cluster.client("init", RealCluster.IMAGE, "web");
+    }
+
+    @AfterEach
+    void deleteInstance() throws Exception {
+        Files.deleteIfExists(tools.resolve("export"));
+        Files.deleteIfExists(tools.resolve("snapshot"));
+        if (run != null) {
+            finish();
+        }
+        backups.client("delete --force web");
+    }
+
+    @Test
+    void triesAgainAfterAFileHasShrunk() throws Exception {
+        var log = largeFile("a1");
+        startHeldAt("export");
+        Files.write(log, new byte[0]);
+
+        assertThat(finish().status()).isZero();
+        backups.assertWhole(backups.latest());
+    }
+
+    @Test
+    void showsTheServersReasonIfEveryAttemptBreaksOff() throws Exception {
+        var logs = List.of(largeFile("a1"), largeFile("a2"), largeFile("a3"));
+        startHeldAt("export");
+        for (var log : logs) {
+            awaitHeld();
+            Files.write(log, new byte[0]);
+            Files.writeString(tools.resolve("export"), "");
+            Files.delete(tools.resolve("held"));
+        }
+
+        var result = finish();
+        assertThat(backups.incomplete(result)).containsExactly("failed default/web");
+        assertThat(result.out()).contains("A file changed", "missed writing");
+    }
+
+    @Test
+    void triesAgainAfterTheCompressorHasDied() throws Exception {
+        startHeldAt("export");
+        ProcessHandle.of(Long.parseLong(Files.readString(tools.resolve("pid")).strip()))
+                .orElseThrow()
+                .children()
+                .forEach(ProcessHandle::destroyForcibly);
+
+        assertThat(finish().status()).isZero();
+        assertThat(entries()).contains("backup/container/rootfs/usr/sbin");
+    }
+
+    @Test
+    void aSnapshotDuringTheExportLeavesTheArchiveImportable() throws Exception {
+        largeFile("a1");
+        backups.client("snapshot create web early");
+        startHeldAt("export");
+        backups.client("snapshot create web late");
+
+        assertThat(finish().status()).isZero();
+        backups.client("delete web");
+        backups.client("import " + archive());
+        assertThat(backups.client("snapshot list web -f csv")).contains("early", "late");
+    }
+
+    @Test
+    void anInstanceThatIsStartedMeanwhileIsReadWhileRunning() throws Exception {
+        startHeldAt("export");
+        backups.client("start web");
+
+        assertThat(finish().status()).isZero();
+        assertThat(backups.latest().items().getFirst().capture().method())
+                .isEqualTo(Capture.Method.RUNNING);
+    }
+
+    @Test
+    void aSnapshotThatOutlastsTheLongestPauseIsNotExported() throws Exception {
+        backups.client("storage volume create default data");
+        backups.client("storage volume attach default data web data /data");
+        backups.client("start web");
+        start("snapshot", "--consistency=pause", "--max-pause=1", "data");
+        // A slow run may use its second up before it asks for the snapshot.
+        await().atMost(TIMEOUT).until(() -> isHeld() || Objects.requireNonNull(run).isDone());
+        await().atMost(TIMEOUT)
+                .until(() -> backups.client("query /1.0/instances/web").contains("\"Running\""));
+
+        var result = finish();
+        var snapshots = backups.client("storage volume snapshot list default data -f csv");
+        backups.client("storage volume detach default data web");
+        backups.client("storage volume delete default data");
+
+        assertThat(backups.incomplete(result)).containsExactly("failed default/default/data@m1");
+        assertThat(result.out())
+                .contains("Will be paused: default/web", "longer than the 1 s allowed");
+        assertThat(snapshots).isBlank();
+    }
+
+    @Test
+    void anotherRunNeitherStoresNorDeletesATemporarySnapshot() throws Exception {
+        backups.client("start web");
+        startHeldAt("export", "--consistency=pause");
+
+        var other = backups.into(home.resolve("other")).complete();
+        assertThat(entries(other.file(other.items().getFirst()))).doesNotContain("snapshots/");
+        assertThat(backups.client("snapshot list web -f csv")).contains("pileus-backup-");
+        assertThat(finish().status()).isZero();
+        assertThat(backups.client("snapshot list web -f csv")).isBlank();
+    }
+
+    /// Writes a file that comes first in the root and is larger than all buffers.
+    private static Path largeFile(String name) throws IOException {
+        var noise = new byte[8 << 20];
+        new Random(1).nextBytes(noise);
+        var root = cluster.member("m1").stateDir().resolve("containers/web/rootfs");
+        return Files.write(root.resolve(name), noise);
+    }
+
+    private void startHeldAt(String step, String... options) throws IOException {
+        start(step, options);
+        awaitHeld();
+    }
+
+    private void start(String step, String... options) throws IOException {
+        Files.writeString(tools.resolve(step), "");
+        run = CompletableFuture.supplyAsync(() -> backups.run(options), Thread.ofPlatform()::start);
+    }
+
+    private static boolean isHeld() {
+        return Files.exists(tools.resolve("held"));
+    }
+
+    private void awaitHeld() {
+        await().atMost(TIMEOUT).until(() -> isHeld() || Objects.requireNonNull(run).isDone());
+        assertThat(run).isNotDone();
+    }
+
+    private InProcessCommand.Result finish() throws Exception {
+        Files.deleteIfExists(tools.resolve("held"));
+        return Objects.requireNonNull(run).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private Path archive() {
+        return backups.latest().file(backups.latest().items().getFirst());
+    }
+
+    private String entries() {
+        return entries(archive());
+    }
+
+    private static String entries(Path archive) {
+        return Command.of("tar", "-tf", archive.toString()).output();
+    }
+}

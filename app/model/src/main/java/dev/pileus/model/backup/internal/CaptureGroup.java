@@ -1,0 +1,41 @@
+package dev.pileus.model.backup.internal;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.pause.internal.InterruptionTarget;
+import dev.pileus.model.pause.internal.InterruptionTarget.Action;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// Instances and volumes that are brought to one moment together, since running instances share the
+/// volumes.
+///
+/// @param targets the instances that are interrupted or run a command, also outside the scope
+record CaptureGroup(List<Disk> disks, List<InterruptionTarget> targets, Duration maxPause) {
+    /// One archive of a group.
+    ///
+    /// @param snapshot whether it is read from a temporary snapshot
+    /// @param atomic whether its pools take a snapshot in an instant
+    /// @param idle the stopped instances that would write to it if they were started
+    record Disk(
+            BackupCandidate candidate,
+            Capture.Method method,
+            boolean snapshot,
+            boolean atomic,
+            List<Instance> idle) {
+        String label() {
+            return candidate.label();
+        }
+    }
+
+    CaptureGroup without(Set<String> labels) {
+        return new CaptureGroup(
+                disks.stream().filter(one -> !labels.contains(one.label())).toList(),
+                targets,
+                maxPause);
+    }
+
+    boolean interrupts() {
+        return targets.stream().anyMatch(one -> one.action() != Action.NONE);
+    }
+}

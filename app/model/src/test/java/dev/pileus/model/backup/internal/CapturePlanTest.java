@@ -1,0 +1,158 @@
+package dev.pileus.model.backup.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.api.StoragePool;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.backup.internal.Consistency.Mode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CapturePlanTest {
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<BackupCandidate> volumes = new ArrayList<>();
+    private BackupScope scope = BackupScope.EVERYTHING;
+
+    @Test
+    void theDefaultUsesOnlyAtomicSnapshotsAndInterruptsNothing() {
+        running("alone", "zfs", Map.of(), Map.of());
+        running("plain", "dir", Map.of(), Map.of());
+        running("reader", "zfs", Map.of(), Map.of("source", volume("docs"), "readonly", "true"));
+        running("writer", "zfs", Map.of(), Map.of("source", volume("data")));
+
+        var plan = plan(Mode.SNAPSHOT);
+
+        assertThat(methods(plan))
+                .containsExactlyInAnyOrder(
+                        "alone snapshot",
+                        "plain running",
+                        "reader snapshot",
+                        "docs stopped",
+                        "writer separate",
+                        "data separate");
+        assertThat(targets(plan)).isEmpty();
+    }
+
+    @Test
+    void aPauseCoversAllThatShareAVolumeButRunsCommandsOnlyInTheScope() {
+        var shared = Map.of("source", volume("data"));
+        running(
+                "a",
+                "dir",
+                Map.of(Consistency.MODE_KEY, "stop", Consistency.MAX_PAUSE_KEY, "7"),
+                shared);
+        running("b", "dir", Map.of(), shared);
+        running("c", "dir", Map.of(), Map.of());
+        scope = new BackupScope(List.of(), List.of("a"));
+
+        var plan =
+                new CapturePlan(
+                        contents(),
+                        contents().selected(),
+                        new Consistency(Mode.SNAPSHOT, 60, "sync", ""));
+
+        assertThat(methods(plan)).containsExactly("a paused", "data paused");
+        assertThat(targets(plan)).containsExactly("a STOP sync", "b PAUSE ");
+        assertThat(plan.groups()).singleElement().matches(one -> one.maxPause().toSeconds() == 7);
+    }
+
+    @Test
+    void anInstanceThatAsksForSnapshotsIsNeverInterrupted() {
+        var shared = Map.of("source", volume("data"));
+        running("a", "dir", Map.of(Consistency.MODE_KEY, "snapshot"), shared);
+        running("b", "dir", Map.of(), shared);
+
+        var plan = plan(Mode.PAUSE);
+
+        assertThat(targets(plan)).isEmpty();
+        assertThat(methods(plan)).contains("a running", "b running", "data separate");
+        assertThat(plan.remarks()).hasSize(1);
+    }
+
+    @Test
+    void aBadKeyRefusesOnlyItsGroup() {
+        running(
+                "a",
+                "dir",
+                Map.of(Consistency.MAX_PAUSE_KEY, "1m"),
+                Map.of("source", volume("data")));
+        running("b", "dir", Map.of(), Map.of());
+
+        var plan = plan(Mode.PAUSE);
+
+        assertThat(plan.refused()).containsOnlyKeys("default/a", "default/zfs/data");
+        assertThat(methods(plan)).containsExactly("b paused");
+    }
+
+    @Test
+    void aVolumeWithAnUnlistedUserIsReadWhileRunning() {
+        volume("data", "/1.0/instances/hidden?project=other");
+
+        assertThat(methods(plan(Mode.PAUSE))).containsExactly("data running");
+    }
+
+    private CapturePlan plan(Mode mode) {
+        return new CapturePlan(
+                contents(), contents().selected(), new Consistency(mode, 60, "", ""));
+    }
+
+    private ScopeContents contents() {
+        var pools =
+                Stream.of("dir", "zfs")
+                        .map(name ->
+                                Json.mapper()
+                                        .convertValue(
+                                                Map.of("name", name, "driver", name),
+                                                StoragePool.class))
+                        .toList();
+        return new ScopeContents(scope, List.of(), pools, instances, volumes);
+    }
+
+    private void running(
+            String name, String pool, Map<String, String> config, Map<String, String> attached) {
+        var disk = new HashMap<>(attached);
+        disk.putAll(Map.of("type", "disk", "pool", "zfs", "path", "/data"));
+        var devices =
+                Map.of("root", Map.of("type", "disk", "path", "/", "pool", pool), "data", disk);
+        var fields =
+                Map.of(
+                        "name",
+                        name,
+                        "project",
+                        "default",
+                        "status_code",
+                        103,
+                        "expanded_config",
+                        config,
+                        "expanded_devices",
+                        devices);
+        instances.add(Json.mapper().convertValue(fields, Instance.class));
+    }
+
+    private String volume(String name, String... users) {
+        var fields = Map.of("name", name, "type", "custom", "used_by", List.of(users));
+        volumes.add(
+                BackupCandidate.of(
+                        "default", "zfs", Json.mapper().convertValue(fields, StorageVolume.class)));
+        return name;
+    }
+
+    private static List<String> methods(CapturePlan plan) {
+        return plan.expected().stream()
+                .map(one -> one.name() + " " + one.capture().method().id())
+                .toList();
+    }
+
+    private static List<String> targets(CapturePlan plan) {
+        return plan.groups().stream()
+                .flatMap(group -> group.targets().stream())
+                .map(one -> one.key().name() + " " + one.action() + " " + one.before())
+                .toList();
+    }
+}
