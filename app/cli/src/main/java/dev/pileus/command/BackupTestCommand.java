@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
 import dev.pileus.model.backup.internal.BackupScope;
-import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.proof.internal.ProofPlan;
+import dev.pileus.model.proof.internal.BackupProof;
 import dev.pileus.model.proof.internal.ProofRequest;
+import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.restore.internal.BackupChoice;
 import dev.pileus.model.restore.internal.RestoreSelection;
 import dev.pileus.model.text.Phrase;
@@ -92,12 +92,35 @@ final class BackupTestCommand extends ConsoleCommand {
                 BackupChoice.of(from, id.orElse("latest"), source, RestoreSelection.EVERYTHING)
                         .backup();
         try (var cluster = connect.open(invocation)) {
-            if (!dryRun) {
-                return test(invocation, cluster, backup, request);
+            var image = ClusterReading.fresh(cluster, invocation);
+            var proof =
+                    BackupProof.read(
+                            backup,
+                            request,
+                            cluster.connection().api(),
+                            image,
+                            invocation.directory(),
+                            invocation.clock(),
+                            () -> {});
+            var plan = proof.plan(image, PlanningContext.of(cluster.remote()));
+            var messages = invocation.messages();
+            PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+            invocation.println("");
+            var consent = Consent.to(plan).onProduction();
+            ApplyCommand.refuse(
+                    PlanRunner.of(cluster.connection()).refusals(plan, consent),
+                    ApplyCommand.REFUSED);
+            if (dryRun) {
+                invocation.println(Phrase.of("proof.dryRun"));
+                return proof.leavesOut() ? CommandFailure.FAILED : 0;
             }
-            var plan = review(invocation, cluster, backup, request);
-            invocation.println(Phrase.of("proof.dryRun"));
-            return plan.leavesOut() ? CommandFailure.FAILED : 0;
+            var outcome = new TerminalRun(invocation, plan).transfer(cluster, consent);
+            if (outcome.isDone()) {
+                return 0;
+            }
+            // Repeats the failure on standard error, which is what cron mails.
+            invocation.warn(outcome.remarks().getFirst().sentences());
+            return CommandFailure.FAILED;
         }
     }
 
@@ -119,47 +142,5 @@ final class BackupTestCommand extends ConsoleCommand {
                 pool.orElse(""),
                 member.orElse(""),
                 privileged);
-    }
-
-    /// Prints the plan of a test, runs it, and returns the exit status.
-    static int test(
-            Invocation invocation,
-            ConnectedCluster cluster,
-            StoredBackup backup,
-            ProofRequest request)
-            throws InterruptedException {
-        var plan = review(invocation, cluster, backup, request);
-        var outcome =
-                new TerminalRun(invocation, plan)
-                        .transfer(cluster, Consent.to(plan).onProduction());
-        if (outcome.isDone()) {
-            return 0;
-        }
-        // Repeats the failure on standard error, which is what cron mails.
-        invocation.warn(outcome.remarks().getFirst().sentences());
-        return CommandFailure.FAILED;
-    }
-
-    private static ProofPlan review(
-            Invocation invocation,
-            ConnectedCluster cluster,
-            StoredBackup backup,
-            ProofRequest request)
-            throws InterruptedException {
-        var plan =
-                ProofPlan.prepare(
-                        backup,
-                        request,
-                        cluster.connection().api(),
-                        ClusterReading.fresh(cluster, invocation),
-                        invocation.directory(),
-                        invocation.clock());
-        var messages = invocation.messages();
-        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
-        invocation.println("");
-        ApplyCommand.refuse(
-                PlanRunner.of(cluster.connection()).refusals(plan, Consent.to(plan).onProduction()),
-                ApplyCommand.REFUSED);
-        return plan;
     }
 }

@@ -108,6 +108,11 @@ class BackupProofIT {
             Files.write(archive, bytes);
             var before = inventory(backups);
 
+            assertThat(test(backups, 1, "--dry-run", "plain", "typo"))
+                    .contains("no instance for “typo”", "nothing was tested");
+            test(backups, 4, "--pool=typo");
+            test(backups, 2, "--command=");
+            assertThat(verdicts(backups)).isEmpty();
             assertThat(test(backups, 1))
                     .contains(
                             "default/changed is not proven: could not be restored",
@@ -191,8 +196,8 @@ class BackupProofIT {
                 .toList();
     }
 
-    private static String test(BackupFixture backups, int status) {
-        var result = backups.pileus(arguments(backups).toArray(String[]::new));
+    private static String test(BackupFixture backups, int status, String... more) {
+        var result = backups.pileus(arguments(backups, more).toArray(String[]::new));
         assertThat(result.status()).as(result.toString()).isEqualTo(status);
         return result.out();
     }

@@ -1,7 +1,6 @@
 package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.actions.Action;
-import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.shell.View;
@@ -14,7 +13,6 @@ import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.backupjob.internal.BackupJob;
 import dev.pileus.model.backupjob.internal.BackupSetup;
 import dev.pileus.model.backupjob.internal.BackupStatus;
-import dev.pileus.model.proof.internal.ProofPlan;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.Entity;
@@ -78,9 +76,9 @@ record BackupActions(
     }
 
     void test(BackupSummary backup) {
-        context.<ProofPlan>ask(
-                done -> new ProofWorkflow(context, job, backup, done),
-                (plan, again) -> propose(plan.request(() -> FxThread.run(browser::read)), again));
+        context.<Plannable>ask(
+                done -> new ProofWorkflow(context, job, backup, browser::read, done),
+                this::propose);
     }
 
     private Action global(String key, BooleanSupplier applies, Runnable run) {

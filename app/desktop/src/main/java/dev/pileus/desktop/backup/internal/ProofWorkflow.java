@@ -1,5 +1,6 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -7,8 +8,9 @@ import dev.pileus.model.backup.internal.BackupFolder;
 import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.backup.internal.BackupSummary;
 import dev.pileus.model.backupjob.internal.BackupJob;
-import dev.pileus.model.proof.internal.ProofPlan;
+import dev.pileus.model.proof.internal.BackupProof;
 import dev.pileus.model.proof.internal.ProofRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,7 +24,8 @@ final class ProofWorkflow extends FormWorkflow {
     private final ClusterContext context;
     private final BackupJob job;
     private final BackupSummary backup;
-    private final Consumer<ProofPlan> finished;
+    private final Runnable tested;
+    private final Consumer<Plannable> finished;
     private final StringProperty names = new SimpleStringProperty("");
     private final StringProperty command = new SimpleStringProperty("");
     private final BooleanProperty privileged = new SimpleBooleanProperty();
@@ -31,11 +34,13 @@ final class ProofWorkflow extends FormWorkflow {
             ClusterContext context,
             BackupJob job,
             BackupSummary backup,
-            Consumer<ProofPlan> finished) {
+            Runnable tested,
+            Consumer<Plannable> finished) {
         super(context.tasks(), Phrase.of("proof.title"), Phrase.of("wizard.plan"));
         this.context = context;
         this.job = job;
         this.backup = backup;
+        this.tested = tested;
         this.finished = finished;
         watch(List.of(names, command, privileged));
     }
@@ -71,13 +76,14 @@ final class ProofWorkflow extends FormWorkflow {
         await(
                 Phrase.of("backups.planning"),
                 () ->
-                        ProofPlan.prepare(
+                        BackupProof.read(
                                 BackupFolder.readOne(backup.directory()),
                                 request,
                                 context.server(),
                                 image,
                                 job.configuration(),
-                                job.clock()),
+                                job.clock(),
+                                () -> FxThread.run(tested)),
                 finished);
     }
 

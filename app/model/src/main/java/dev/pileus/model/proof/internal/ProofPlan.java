@@ -2,29 +2,18 @@ package dev.pileus.model.proof.internal;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupItem;
 import dev.pileus.model.backup.internal.BackupOmission;
 import dev.pileus.model.backup.internal.StoredBackup;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.restore.internal.KeyTranslation;
-import dev.pileus.model.restore.internal.MemberUpload;
-import dev.pileus.model.restore.internal.TargetCheck;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
 /// is left behind.
-public final class ProofPlan implements PlannedChange {
+final class ProofPlan implements PlannedChange {
     private static final int NAMED = 10;
 
     private final StoredBackup backup;
@@ -44,19 +33,10 @@ public final class ProofPlan implements PlannedChange {
     private final List<InstanceTrial> trials;
     private final List<Remark> obstacles;
     private final InstantSource time;
+    private final Runnable ended;
 
-    private Runnable ended = () -> {};
-
-    private record Testing(String name) implements Subject {}
-
-    private record Prepared(Subject subject, PlannedChange fixed) implements Plannable {
-        @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return fixed;
-        }
-    }
-
-    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
+    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time, Runnable ended) {
+        this.ended = ended;
         this.owner = owner;
         this.time = time;
         backup = planner.backup();
@@ -72,51 +52,6 @@ public final class ProofPlan implements PlannedChange {
                 trials.isEmpty()
                         ? List.of(Remark.danger("proof.none", backup.id()))
                         : planner.obstacles();
-    }
-
-    /// Reads the backup's definitions and what the image lacks, and changes no cluster; blocks.
-    ///
-    /// @param configuration the console's configuration directory
-    /// @throws FailedException if the backup has no usable manifest
-    public static ProofPlan prepare(
-            StoredBackup backup,
-            ProofRequest request,
-            ServerApi server,
-            ClusterImage image,
-            Path configuration,
-            InstantSource time) {
-        var manifest =
-                backup.manifest()
-                        .orElseThrow(() ->
-                                new FailedException(
-                                        backup.problems().stream()
-                                                .findFirst()
-                                                .orElse(Phrase.of("backup.partial"))));
-        var target = image.server().environment();
-        var owner = ScratchOwner.of(configuration, target.certificateFingerprint());
-        var ways = new HashMap<String, MemberUpload>();
-        var planner =
-                new TrialPlanner(
-                        backup,
-                        backup.definitions().projects(),
-                        request,
-                        owner.newProject(),
-                        image,
-                        TargetCheck.standaloneSpace(server, image),
-                        manifest.cluster().product().equals(target.server())
-                                ? KeyTranslation.NONE
-                                : KeyTranslation.read(server, image),
-                        member ->
-                                ways.computeIfAbsent(member, _ -> MemberUpload.to(server, member)));
-        return new ProofPlan(planner, owner, time);
-    }
-
-    /// Returns a request for this plan.
-    ///
-    /// @param listener runs after the test, whatever its outcome, on the test's thread
-    public Plannable request(Runnable listener) {
-        ended = listener;
-        return new Prepared(new Testing(backup.id()), this);
     }
 
     @Override
@@ -250,8 +185,7 @@ public final class ProofPlan implements PlannedChange {
                 : request.scope().names().isEmpty();
     }
 
-    /// Returns whether the plan already shows that something will not be proven.
-    public boolean leavesOut() {
+    boolean leavesOut() {
         return !gaps().isEmpty() || trials.stream().anyMatch(one -> one.obstacle().isPresent());
     }
 
