@@ -126,6 +126,10 @@ final class ExportTree {
         var attributes = new TreeMap<>(file.attributes());
         // Each host labels its own files.
         attributes.remove("security.selinux");
+        // Only the export of a root disk unshifts the IDs in attributes by itself.
+        if (entry.name().startsWith("backup/volume")) {
+            attributes.replaceAll(shift::unshift);
+        }
         inode.attributes =
                 hash(attributes.entrySet().stream()
                                 .flatMap(one -> Stream.of(one.getKey(), one.getValue()))
