@@ -427,6 +427,16 @@ public final class Capabilities {
         return server.product() == Product.INCUS && server.has("backup_override_config");
     }
 
+    /// Returns whether the export of a container that is shifted on disk keeps its ACLs.
+    public boolean exportsShiftedAcls() {
+        return server.product() != Product.LXD;
+    }
+
+    /// Returns whether a copy to another server uses rsync unless both pools share a stream format.
+    public boolean migratesWithRsync() {
+        return !isOurEngine();
+    }
+
     /// Returns the word for the guest API in configuration keys.
     public String guestApiName() {
         return server.product() == Product.LXD ? "devlxd" : "guestapi";

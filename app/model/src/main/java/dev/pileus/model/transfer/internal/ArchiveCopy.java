@@ -1,6 +1,5 @@
 package dev.pileus.model.transfer.internal;
 
-import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.ExportPlan;
@@ -38,13 +37,12 @@ record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
                                 + UUID.randomUUID()
                                 + (original.isIso() ? ".iso" : ".tar.gz"));
         try {
-            // The stock command of this plan is never shown, so its product does not matter.
             new ExportPlan(
                             original.entity(),
                             file,
                             true,
                             false,
-                            new StockCommands(Product.INCUS, ""))
+                            new StockCommands(source.server().get().product(), ""))
                     .steps()
                     .getFirst()
                     .task()

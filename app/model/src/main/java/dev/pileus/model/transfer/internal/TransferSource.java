@@ -1,6 +1,6 @@
 package dev.pileus.model.transfer.internal;
 
-import dev.pileus.api.Product;
+import dev.pileus.api.Server;
 import dev.pileus.model.connections.ClusterConnection;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 /// @param volumes those that move with the original
 record TransferSource(
         String name,
-        Product product,
+        Server server,
         ProjectRules rules,
         String driver,
         long bytes,
@@ -27,7 +27,7 @@ record TransferSource(
         var instance = original.instance();
         return new TransferSource(
                 name,
-                source.server().product(),
+                source.server(),
                 new ProjectRules(api.projects().get(instance.project()).value().config()),
                 api.storagePools().get(original.pool()).value().driver(),
                 bytes,

@@ -1,7 +1,6 @@
 package dev.pileus.model.transfer.internal;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.Product;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.copies.internal.DeviceFilters;
@@ -10,6 +9,7 @@ import dev.pileus.model.restore.internal.ConfigRewrite;
 import dev.pileus.model.restore.internal.ImportTarget;
 import dev.pileus.model.restore.internal.KeyTranslation;
 import dev.pileus.model.restore.internal.MemberUpload;
+import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -123,7 +123,7 @@ record TransferSurvey(
     }
 
     boolean crossesProducts() {
-        return source.product() != target.image().server().product();
+        return source.server().product() != target.image().server().product();
     }
 
     ProjectRules targetRules() {
@@ -139,7 +139,8 @@ record TransferSurvey(
         if (targetRules().blocksExports()) {
             reasons.add(Phrase.of("transfer.blind.project", target.name()));
         }
-        if (source.product() == Product.LXD && Exportable.of(original).isShifted()) {
+        if (!Capabilities.of(source.server()).exportsShiftedAcls()
+                && Exportable.of(original).isShifted()) {
             reasons.add(Phrase.of("transfer.blind.acls"));
         }
         return reasons;
@@ -176,7 +177,7 @@ record TransferSurvey(
     boolean serversLoseMetadata() {
         var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
         return !instance().isVirtualMachine()
-                && source.product() != Product.PILEUS
+                && Capabilities.of(source.server()).migratesWithRsync()
                 && driver.filter(STREAMING::contains).filter(source.driver()::equals).isEmpty();
     }
 

@@ -1,7 +1,6 @@
 package dev.pileus.model.transfer.internal;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.Product;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
@@ -40,7 +39,7 @@ final class SampleTransfer {
 
     static TransferSource source(String driver, Map<String, String> project) {
         return new TransferSource(
-                "a", Product.INCUS, new ProjectRules(project), driver, 0, List.of());
+                "a", cluster().image().server(), new ProjectRules(project), driver, 0, List.of());
     }
 
     static TransferSurvey survey(Kind kind, Guest original, Scene target, TransferSource source) {
