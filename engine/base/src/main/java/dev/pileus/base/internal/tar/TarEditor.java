@@ -1,7 +1,5 @@
 package dev.pileus.base.internal.tar;
 
-import java.io.ByteArrayOutputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,26 +21,15 @@ public final class TarEditor {
     public static void copy(
             InputStream input, OutputStream output, Set<String> names, UnaryOperator<String> edit)
             throws IOException {
-        var headers = new ByteArrayOutputStream();
-        var tee = new Tee(input, headers);
-        var tar = new TarReader(tee);
+        var tar = new TarRewriter(input, output);
         for (var entry = tar.next(); entry.isPresent(); entry = tar.next()) {
             if (entry.get().type() == TarEntry.Type.FILE && names.contains(entry.get().name())) {
-                tee.copy = OutputStream.nullOutputStream();
-                var edited = edit.apply(text(tar, entry.get())).getBytes(StandardCharsets.UTF_8);
-                var header = tar.header().derive(entry.get().name(), '0', edited.length);
-                output.write(header.getBytes(StandardCharsets.ISO_8859_1));
-                output.write(edited);
-                output.write(new byte[TarHeader.padding(edited.length)]);
+                tar.add(entry.get().name(), edit.apply(tar.text(entry.get())));
             } else {
-                headers.writeTo(output);
-                tee.copy = output;
+                tar.copy();
             }
-            tar.finishEntry();
-            headers.reset();
-            tee.copy = headers;
         }
-        output.write(new byte[2 * TarHeader.BLOCK]);
+        tar.finish();
     }
 
     /// Reads the current entry as UTF-8.
@@ -53,22 +40,5 @@ public final class TarEditor {
             throw new IOException(entry.name() + " is too large");
         }
         return new String(tar.readAllBytes(), StandardCharsets.UTF_8);
-    }
-
-    /// Copies the blocks that a [TarReader] reads.
-    private static final class Tee extends FilterInputStream {
-        private OutputStream copy;
-
-        Tee(InputStream input, OutputStream copy) {
-            super(input);
-            this.copy = copy;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int count = in.read(buffer, offset, length);
-            copy.write(buffer, offset, Math.max(0, count));
-            return count;
-        }
     }
 }
