@@ -125,7 +125,7 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
     void aCancelledRunIsIncomplete(String compression) throws Exception {
-        var run = held(compression);
+        var run = held(compression, "--project=default");
         run.destroy();
 
         assertThat(run.waitFor()).isNotZero();
@@ -207,21 +207,21 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
     void aFullFolderKeepsItsBackups(String compression) throws IOException {
+        // A single project has no images, so that the one archive decides.
+        String[] options = {"--compression=" + compression, "--project=default"};
         var small = backups.into(Files.createDirectory(home.resolve("small")));
         try (var _ = mount(small.folder(), earlier.items().getFirst().bytes() * 3 / 2)) {
-            var first = small.complete("--compression=" + compression);
+            var first = small.complete(options);
 
-            var second = small.run("--compression=" + compression);
+            var second = small.run(options);
             assertThat(second.status()).isEqualTo(4);
             assertThat(second.err()).contains("the same archives took");
             // A new folder has no sizes to go by, so the disk fills up during the export.
             var fresh = small.into(small.folder().resolve("fresh"));
-            assertThat(fresh.incomplete(fresh.run("--compression=" + compression)))
-                    .containsExactly("failed default/web");
+            assertThat(fresh.incomplete(fresh.run(options))).containsExactly("failed default/web");
 
             Command.of("cp", "/dev/zero", small.folder() + "/filler").run();
-            assertThat(fresh.run("--compression=" + compression).err())
-                    .contains("No backup was stored");
+            assertThat(fresh.run(options).err()).contains("No backup was stored");
             assertThat(fresh.folder()).isDirectoryNotContaining("glob:**.partial");
             small.assertWhole(first);
         }
