@@ -11,6 +11,7 @@ import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
@@ -38,6 +39,21 @@ class ClusterMoveIT {
         try (var a = IncusCluster.start(ONE);
                 var b = IncusCluster.start(ONE)) {
             checkMove(prepare(a, b), b);
+        }
+    }
+
+    @Test
+    @RealBtrfs
+    void movesAnEqualTreeDirectlyBetweenBtrfsPools() throws Exception {
+        try (var a = IncusCluster.start(ONE);
+                var b = IncusCluster.start(ONE)) {
+            for (var cluster : List.of(a, b)) {
+                cluster.client("storage", "create", "cow", "btrfs", "size=1GiB", "--target=m1");
+                cluster.client("storage", "create", "cow", "btrfs");
+            }
+            var tree = prepare(a, b, "cow").tree();
+            assertThat(move(0)).contains(": Pull", "Moved a:web to b:web.");
+            assertThat(DataWorkload.of(b, "web").tree()).isEqualTo(tree);
         }
     }
 
@@ -234,9 +250,13 @@ class ClusterMoveIT {
     }
 
     private DataWorkload prepare(RealCluster a, RealCluster b) throws IOException {
+        return prepare(a, b, "default");
+    }
+
+    private DataWorkload prepare(RealCluster a, RealCluster b, String pool) throws IOException {
         clusters().connect("a", a);
         clusters().connect("b", b);
-        var workload = DataWorkload.of(a, "web").create("default");
+        var workload = DataWorkload.of(a, "web").create(pool);
         a.client("config", "set", "web", "boot.autostart=true");
         SavedClusters.awaitBoot(a);
         return workload;
