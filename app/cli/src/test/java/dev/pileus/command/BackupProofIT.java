@@ -82,8 +82,7 @@ class BackupProofIT {
 
         db.corruptDatabase();
         backups.complete();
-        assertThat(test(backups, 1))
-                .contains("default/db is not proven: started, but its check failed");
+        assertThat(test(backups, 1)).contains("default/db is not proven: started, check failed");
         assertThat(inventory(backups)).isEqualTo(before);
         assertThat(verdicts(backups)).containsExactly(Verdict.CHECK_FAILED, Verdict.PASSED);
     }
@@ -120,7 +119,7 @@ class BackupProofIT {
                             "default/plain: started; it has no check",
                             "such as host folders: default/plain.",
                             "Privileged in the backup, but tested unprivileged",
-                            "default/uncheckable is not proven: started, but its check did not run",
+                            "default/uncheckable is not proven: started, check unfinished",
                             "Check passed: 0. Only started: 1. Not proven: 3.");
             assertThat(inventory(backups)).isEqualTo(before);
         }

@@ -31,7 +31,8 @@ final class ColumnFit {
     /// Pixels that a header needs besides its padding, mainly for the arrow of the sort order.
     private static final double ARROW = 16;
 
-    private static final Set<String> FREE_TEXT = Set.of("message", "description", "error");
+    private static final Set<String> FREE_TEXT =
+            Set.of("message", "description", "error", "consistency", "test");
 
     private final TableView<?> view;
     private final TextRuler ruler;

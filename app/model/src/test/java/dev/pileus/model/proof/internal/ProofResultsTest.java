@@ -39,7 +39,7 @@ class ProofResultsTest {
         add(5, Verdict.NOT_RUNNING);
         add(6, Verdict.CHECK_FAILED);
         assertThat(shown(FIRST))
-                .isEqualTo("2026-11-06: started, but its check failed · last proven 2026-11-03");
+                .isEqualTo("2026-11-06: started, check failed · last proven 2026-11-03");
         assertThat(results().read()).hasSize(2);
     }
 
@@ -55,7 +55,7 @@ class ProofResultsTest {
         add(30, Verdict.PASSED);
         add(2, Verdict.CHECK_FAILED);
 
-        assertThat(shown(FIRST)).isEqualTo("2026-11-02: started, but its check failed");
+        assertThat(shown(FIRST)).isEqualTo("2026-11-02: started, check failed");
     }
 
     @Test
