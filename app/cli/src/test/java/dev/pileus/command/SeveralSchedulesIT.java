@@ -95,7 +95,7 @@ class SeveralSchedulesIT {
         assertThat(schedule(test, "--keep-last=1")).contains("status=2");
         assertThat(schedule(test, "--", "--command", "exit 3", "web")).contains("status=0");
 
-        assertThat(job(journal(), "test")).contains("status=1", "its check failed");
+        assertThat(job(journal(), "test")).contains("status=1", "started, check failed");
         assertThat(connected("check")).contains("The backup test of");
 
         assertThat(schedule(test, "--name=test", "--", "--command=true")).contains("replaced");
