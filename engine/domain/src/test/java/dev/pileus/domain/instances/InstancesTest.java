@@ -170,6 +170,18 @@ class InstancesTest {
     }
 
     @Test
+    void endsAClientsPauseWhileASnapshotHoldsTheLock() throws InterruptedException {
+        var instance = server.create("c1", Map.of());
+        assertThat(server.change(instance, "start", false)).isEmpty();
+        assertThat(server.change(instance, "freeze", false)).isEmpty();
+        server.work.alone(
+                instance.id(),
+                _ -> assertThat(server.change(instance, "unfreeze", false)).isEmpty());
+        assertThat(server.change(instance, "unfreeze", false))
+                .isEqualTo("The instance is not frozen");
+    }
+
+    @Test
     void killsWhomItIsToldToKill() {
         var instance = server.create("c1", Map.of());
         assertThat(server.change(instance, "start", false)).isEmpty();

@@ -273,7 +273,7 @@ public final class InstanceRunner {
     /// Resumes a frozen instance.
     ///
     /// @throws ApiException 400 if it is not frozen
-    public void unfreeze(Held held, StoredInstance instance) {
+    void unfreeze(StoredInstance instance) {
         if (power(instance) != PowerState.FROZEN) {
             throw new ApiException(400, "The instance is not frozen");
         }

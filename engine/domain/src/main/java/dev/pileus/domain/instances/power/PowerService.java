@@ -34,6 +34,9 @@ public final class PowerService {
     private final InstanceRemoval removal;
     private final Set<Long> shuttingDown = ConcurrentHashMap.newKeySet();
 
+    /// The instances whose last power change was a client's pause.
+    private final Set<Long> paused = ConcurrentHashMap.newKeySet();
+
     public PowerService(
             Database database,
             OperationsService operations,
@@ -58,6 +61,7 @@ public final class PowerService {
         if (change.stateful()) {
             throw new ApiException(400, "Instances cannot be stopped statefully by this server");
         }
+        boolean wasPaused = paused.remove(instance.id());
         return switch (change.action()) {
             case "start" -> {
                 requireAtWork(instance);
@@ -84,22 +88,34 @@ public final class PowerService {
                     run(
                             "Freezing instance",
                             instance,
-                            held -> power.freeze(held, latest(instance)));
-            case "unfreeze" ->
-                    run(
-                            "Unfreezing instance",
-                            instance,
-                            held -> power.unfreeze(held, latest(instance)));
+                            held -> {
+                                power.freeze(held, latest(instance));
+                                paused.add(instance.id());
+                            });
+            case "unfreeze" -> unfreeze(instance, wasPaused);
             default -> throw new ApiException(400, "Unknown action: '" + change.action() + "'");
         };
     }
 
+    /// Ends a client's pause without the instance's lock, which a snapshot holds for as long as it
+    /// copies. A freeze by the snapshot itself is waited for.
+    private Operation unfreeze(StoredInstance instance, boolean wasPaused) {
+        var description = "Unfreezing instance";
+        return wasPaused
+                ? submit(
+                        BackgroundTask.of(description, _ -> power.unfreeze(latest(instance))),
+                        instance)
+                : run(description, instance, _ -> power.unfreeze(latest(instance)));
+    }
+
     private Operation run(
             String description, StoredInstance instance, KeyedLocks.Job<RuntimeException> job) {
-        return operations.start(
-                BackgroundTask.of(description, progress -> work.alone(instance.id(), job))
-                        .in(instance.project())
-                        .about("instances", instance.url()));
+        return submit(
+                BackgroundTask.of(description, _ -> work.alone(instance.id(), job)), instance);
+    }
+
+    private Operation submit(BackgroundTask task, StoredInstance instance) {
+        return operations.start(task.in(instance.project()).about("instances", instance.url()));
     }
 
     /// Starts the instance synchronously, for example after its creation; 400 if it is incomplete.
