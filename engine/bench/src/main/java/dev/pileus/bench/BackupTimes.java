@@ -109,7 +109,7 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
     }
 
     /// Runs the command through its launcher, and returns its peak resident memory in megabytes.
-    private static double backUp(Path home, String target, String... more) {
+    static double backUp(Path home, String target, String... more) {
         var words =
                 new ArrayList<>(
                         List.of(

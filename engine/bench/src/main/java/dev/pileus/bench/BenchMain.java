@@ -63,6 +63,9 @@ public final class BenchMain implements Runnable {
     @Option(names = "--backups", description = "only pileus backup run beside incus export")
     private boolean backups;
 
+    @Option(names = "--pauses", description = "only a backup's pause beside the stock commands")
+    private boolean pauses;
+
     @Option(
             names = "--megabytes",
             paramLabel = "N",
@@ -115,6 +118,12 @@ public final class BenchMain implements Runnable {
             return;
         }
         var results = new Results();
+        if (pauses) {
+            new PauseTimes(results, rounds, out).run(megabytes);
+            out.print(new Table(results).text());
+            out.println(results.ratios(PauseTimes.OURS, PauseTimes.STOCK));
+            return;
+        }
         var everything = !starts && !rates && !btrfs && !moves && !restarts && !evacuations;
         if (everything || starts) {
             repeat("Starts", new Starts(results)::measure, out);
