@@ -74,13 +74,15 @@ record PauseTimes(Results results, int rounds, PrintWriter out) {
     }
 
     private static void backUp(RealCluster cluster) {
+        var home = cluster.root().resolve("console");
+        Command.of("mkdir", home.toString()).output();
         BackupTimes.backUp(
-                cluster.root(),
+                home,
                 "unix:" + cluster.socket("m1"),
                 "--consistency=pause",
                 "--max-pause=600",
                 "--compression=none");
-        Command.of("rm", "-r", cluster.root().resolve("backups").toString()).output();
+        Command.of("rm", "-r", home.toString()).output();
     }
 
     private static void client(RealCluster cluster, String line) {
