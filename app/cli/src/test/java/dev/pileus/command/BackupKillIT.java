@@ -47,7 +47,7 @@ class BackupKillIT {
         cluster = IncusCluster.start(ClusterOptions.size(1));
         cluster.launch("web", "m1");
         cluster.client("storage", "volume", "create", "default", "data");
-        cluster.client("storage", "volume", "attach", "default", "data", "web", "/data");
+        cluster.client("storage", "volume", "attach", "default", "data", "web", "data", "/data");
     }
 
     @AfterAll
@@ -70,8 +70,7 @@ class BackupKillIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "at the before-command, pause, RUNNING, touch /locked",
-        "at the root's snapshot, pause, FROZEN, " + SNAPSHOT,
-        "at the volume's snapshot, pause, FROZEN, ^POST \\S+/custom/data/snapshots",
+        "at the snapshot of the root, pause, FROZEN, " + SNAPSHOT,
         "at the resumption, pause, FROZEN, \"unfreeze\"",
         "at the after-command, pause, RUNNING, rm -f /locked",
         "at the export, pause, RUNNING, ^POST /1.0/instances/web/backups",
@@ -82,6 +81,16 @@ class BackupKillIT {
             throws Exception {
         var run = heldAt(request, mode);
         assertThat(status()).as(step).isEqualTo(status);
+        kill(run);
+        assertGivenBack(run);
+    }
+
+    @Test
+    void aKillBetweenTheSnapshotsLeavesNone() throws Exception {
+        var run = heldAt("^POST \\S+/custom/data/snapshots", "pause");
+        awaitThat(
+                "the snapshot of the root",
+                () -> backups.client("list -f csv -c sS").equals("FROZEN,1") && !hasOperations());
         kill(run);
         assertGivenBack(run);
     }
@@ -124,7 +133,8 @@ class BackupKillIT {
         assertThat(check.out()).contains("LEFT_PAUSED", "has left web paused");
         assertThat(check.status()).isEqualTo(2);
         assertThat(nextRun()).contains("web has been resumed");
-        backups.client("exec web -- rm /locked");
+        // Fails unless the before-command has run, and the after-command has not.
+        cluster.client("exec", "web", "--", "sh", "-c", "rm /locked");
     }
 
     private Run heldAt(String request, String mode) throws IOException {
@@ -177,11 +187,11 @@ class BackupKillIT {
 
     /// Waits until the server has finished what the dead run had asked of it.
     private void awaitQuiet() throws IOException {
-        awaitThat(
-                "an idle server",
-                () ->
-                        proxy.isIdle()
-                                && !backups.client("operation list -f csv").contains("RUNNING"));
+        awaitThat("an idle server", () -> proxy.isIdle() && !hasOperations());
+    }
+
+    private boolean hasOperations() {
+        return backups.client("operation list -f csv").contains("RUNNING");
     }
 
     /// Counts an orphan that has not been reaped, and has no program any more, as ended.
