@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// @param system whether they are for the system's manager rather than the user's
 record SystemdTimer(String name, Path folder, boolean system) implements SystemScheduler {
     /// Starts the launcher through `nice`, also since systemd refuses quotes in a program's own
-    /// path.
+    /// path. The long stop lets the watchdog of a killed run give its instances back.
     @Override
     public Map<Path, String> files(JobCommand command, BackupSchedule schedule, ZonedDateTime now) {
         var service =
@@ -27,6 +27,7 @@ record SystemdTimer(String name, Path folder, boolean system) implements SystemS
 
                 [Service]
                 Type=oneshot
+                TimeoutStopSec=15min
                 %s
                 ExecStart=nice %s
                 """

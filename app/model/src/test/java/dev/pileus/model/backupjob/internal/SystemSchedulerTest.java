@@ -37,6 +37,7 @@ class SystemSchedulerTest {
     void quotesForSystemd() {
         assertThat(text(OperatingSystem.LINUX, ODD))
                 .contains(
+                        "TimeoutStopSec=15min",
                         "ExecStart=nice \"/R&D 100%% $$HOME 東京\" backup",
                         "Environment=\"HOME=/R&D 100%% $HOME 東京\"",
                         "OnCalendar=Sun *-*-* 03:05:00",
