@@ -87,6 +87,13 @@ record ArchiveDownload(
         }
     }
 
+    /// Returns whether a server had no room for an archive.
+    static boolean isOutOfSpace(RuntimeException failed) {
+        return failed instanceof ClientException client
+                && client.failure() instanceof Failure.OperationFailed(var error)
+                && error.contains("no space left");
+    }
+
     private List<String> snapshots(BackupCandidate one) {
         if (one.isIso()) {
             return List.of();
@@ -197,12 +204,15 @@ record ArchiveDownload(
                 }
             } catch (ClientException failed) {
                 throw switch (failed.failure()) {
-                    case Failure.OperationFailed(var error) when error.contains("no space left") ->
-                            failed;
+                    case Failure.OperationFailed _ when isOutOfSpace(failed) -> failed;
                     case Failure.OperationFailed(var error) -> BrokenExport.byServer(error);
                     case Failure.ConnectionLost _ -> brokenOff(ErrorTexts.of(failed));
                     default -> failed;
                 };
+            } catch (SnapshotRewrite.UnreadableIndex unreadable) {
+                // Lets the server give up before the snapshot is deleted.
+                owner.serverError(one);
+                throw unreadable;
             } catch (IOException e) {
                 throw staged.folder().unwritable(e);
             } catch (UncheckedIOException e) {

@@ -6,6 +6,7 @@ import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.backup.internal.Capture.Method;
 import dev.pileus.model.backup.internal.CaptureGroup.Disk;
+import dev.pileus.model.backup.internal.SnapshotRewrite.UnreadableIndex;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.pause.internal.Interruption;
@@ -36,7 +37,7 @@ final class CaptureSession implements AutoCloseable {
     /// The names of the temporary snapshots, by label.
     private final Map<String, String> snapshots = new HashMap<>();
 
-    /// Why a snapshot was not taken, by label.
+    /// Why a snapshot was not taken or is not used, by label.
     private final Map<String, RuntimeException> failures = new ConcurrentHashMap<>();
 
     private @Nullable Interruption interruption;
@@ -122,16 +123,34 @@ final class CaptureSession implements AutoCloseable {
         }
     }
 
-    /// Exports one archive. Without a pause, a refused snapshot leaves it to be read while running.
+    /// Exports one archive. Without a pause, a snapshot that was refused or cannot be exported
+    /// leaves it to be read while running.
     BackupItem export(Disk disk, LongConsumer progress) {
+        try {
+            return read(disk, progress);
+        } catch (UnreadableIndex | ClientException failure) {
+            var snapshot = snapshots.get(disk.label());
+            boolean unreadable = failure instanceof UnreadableIndex;
+            if ((unreadable || ArchiveDownload.isOutOfSpace(failure))
+                    && snapshot != null
+                    && !group.interrupts()
+                    && failures.putIfAbsent(disk.label(), failure) == null) {
+                LOG.warn("Cannot export the snapshot of {}", disk.label(), failure);
+                download.staged().clear(snapshot);
+                return export(disk, progress);
+            }
+            throw unreadable ? new FailedException(Phrase.of("backup.index.unreadable")) : failure;
+        }
+    }
+
+    private BackupItem read(Disk disk, LongConsumer progress) {
         boolean failed = failures.containsKey(disk.label());
         var snapshot = failed ? "" : snapshots.getOrDefault(disk.label(), "");
         var server = download.survey().server().environment().server();
         var lost =
                 new LostAttributes(
                         !snapshot.isEmpty() && !disk.atomic() && !server.equals("pileus"));
-        var item =
-                download.export(disk.candidate(), snapshot, lost, interruption != null, progress);
+        var item = download.export(disk.candidate(), snapshot, lost, group.interrupts(), progress);
         var method =
                 failed || disk.idle().stream().anyMatch(this::mayHaveRun)
                         ? Method.RUNNING

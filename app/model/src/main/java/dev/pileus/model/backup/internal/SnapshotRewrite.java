@@ -52,6 +52,12 @@ final class SnapshotRewrite {
     /// The folders in which the snapshot has been found.
     private final Set<String> found = new HashSet<>();
 
+    /// The export is whole as far as it was read, but its index cannot be rewritten. Since that
+    /// repeats the configuration for each snapshot, it can exceed what a [YamlReader] takes.
+    static final class UnreadableIndex extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     /// Prepares one rewrite.
     ///
     /// @param moment the snapshot that replaces the live files; empty to keep those
@@ -63,14 +69,19 @@ final class SnapshotRewrite {
     /// Copies a tarball. Stops reading at the live files if it does not need them.
     ///
     /// @throws IOException also if the export is cut off, is malformed or lacks the snapshot
+    /// @throws UnreadableIndex if no further attempt can succeed
     void copy(InputStream export, OutputStream archive) throws IOException {
         var tar = new TarRewriter(export, archive);
-        var first = tar.next().filter(entry -> entry.name().equals(INDEX));
+        var first =
+                tar.next().filter(one -> one.name().equals(INDEX)).orElseThrow(() -> lacks(INDEX));
+        if (first.size() > YamlReader.LIMIT_MIB << 20) {
+            throw new UnreadableIndex();
+        }
         try {
-            var index = YamlReader.read(tar.text(first.orElseThrow(() -> lacks(INDEX))));
+            var index = YamlReader.read(tar.text(first));
             var config = index.get("config");
             if (!config.isMap()) {
-                throw lacks("its configuration");
+                throw new UnreadableIndex();
             }
             tar.add(INDEX, YamlWriter.write(cleaned("", index, Map.of())));
             copyFiles(tar, 1 + config.get("dependent_volumes").items().size());
@@ -78,8 +89,8 @@ final class SnapshotRewrite {
             if (CONFIG_FILES.contains(configFile)) {
                 tar.add(configFile, YamlWriter.write(cleaned("", config, Map.of())));
             }
-        } catch (YamlException malformed) {
-            throw new IOException(malformed);
+        } catch (YamlException _) {
+            throw new UnreadableIndex();
         }
         tar.finish();
     }

@@ -76,6 +76,16 @@ class SnapshotRewriteTest {
     }
 
     @Test
+    void tellsAnIndexThatCannotBeRewrittenFromABrokenExport() throws IOException {
+        for (var index : new String[] {"#".repeat(9 << 20), "a: [", "type: container"}) {
+            var export = tar("backup/index.yaml", index);
+
+            assertThatThrownBy(() -> rewrite(OURS, export))
+                    .isInstanceOf(SnapshotRewrite.UnreadableIndex.class);
+        }
+    }
+
+    @Test
     void searchesForAttributesOnlyWhileASnapshotMayLackThem() {
         var acl = Map.of("security.NTACL", "x");
         var lost = new LostAttributes(true);
