@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Takes a backup of a cluster into a local folder. Unlike other plans it is prepared from requests
@@ -75,8 +76,8 @@ public final class BackupPlan implements PlannedChange {
             ClusterConnection connection, BackupSettings settings, InstantSource time) {
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
-        var capture = capture(survey, settings);
-        var room = BackupRoom.read(api, survey, capture, settings);
+        var layout = Layout.read(api, survey, settings);
+        var room = layout.room();
         var obstacles =
                 Stream.concat(
                                 folderFault(settings.folder()).or(room::obstacle).stream(),
@@ -87,14 +88,31 @@ public final class BackupPlan implements PlannedChange {
                         ConnectionNames.obvious(connection),
                         settings,
                         survey,
-                        capture,
+                        layout.capture(),
                         room,
                         obstacles);
         return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
     }
 
-    private static CapturePlan capture(BackupSurvey survey, BackupSettings settings) {
-        return new CapturePlan(survey.inventory(), survey.candidates(), settings.consistency());
+    /// How the archives are read, and the room for them.
+    private record Layout(CapturePlan capture, BackupRoom room) {
+        /// Does without a snapshot of the default where only that keeps an export from fitting.
+        static Layout read(ServerApi api, BackupSurvey survey, BackupSettings settings) {
+            var wanted = read(api, survey, settings, Set.of());
+            var cramped = wanted.room.cramped();
+            return cramped.isEmpty() ? wanted : read(api, survey, settings, cramped);
+        }
+
+        private static Layout read(
+                ServerApi api, BackupSurvey survey, BackupSettings settings, Set<String> cramped) {
+            var capture =
+                    new CapturePlan(
+                            survey.inventory(),
+                            survey.candidates(),
+                            settings.consistency(),
+                            cramped);
+            return new Layout(capture, BackupRoom.read(api, survey, capture, settings));
+        }
     }
 
     /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
@@ -219,15 +237,16 @@ public final class BackupPlan implements PlannedChange {
         boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
         var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
-        var capture = stale ? capture(survey, settings()) : preview.capture();
         var source = survey.source(preview.cluster());
         var staged = new StagedExports(folder, api, source.certificate(), time);
         staged.clearAll();
         // Measures a shortage again, which the leftovers of a killed run may have caused.
-        var room =
+        var layout =
                 stale || !preview.room().refused().isEmpty()
-                        ? BackupRoom.read(api, survey, capture, settings())
-                        : preview.room();
+                        ? Layout.read(api, survey, settings())
+                        : new Layout(preview.capture(), preview.room());
+        var capture = layout.capture();
+        var room = layout.room();
         refuse(room.obstacle().stream().toList());
         try (var draft = BackupDraft.begin(folder, started)) {
             // Claims the names in a fixed order, so that each run resolves collisions alike.

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,6 +169,16 @@ record BackupRoom(
             }
         });
         return refused;
+    }
+
+    /// Returns the labels of the exports that are [#refused] only because of their snapshot.
+    Set<String> cramped() {
+        var cramped = new HashSet<>(refused().keySet());
+        memberFree.forEach((member, space) ->
+                staged.getOrDefault(member, List.of()).stream()
+                        .filter(label -> !space.holds(sizes.getOrDefault(label, 0L)))
+                        .forEach(cramped::remove));
+        return cramped;
     }
 
     /// Returns how many exports a member has room for at once.

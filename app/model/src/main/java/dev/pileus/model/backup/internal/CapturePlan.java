@@ -2,6 +2,7 @@ package dev.pileus.model.backup.internal;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.backup.internal.Capture.Method;
@@ -37,12 +38,21 @@ final class CapturePlan {
     private final Consistency options;
     private final Map<String, List<Attachment>> attachments;
     private final Set<String> atomicPools;
+    private final Set<String> cramped;
     private final List<CaptureGroup> groups = new ArrayList<>();
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Phrase> refused = new HashMap<>();
     private final List<Remark> remarks = new ArrayList<>();
 
-    CapturePlan(ScopeContents inventory, List<BackupCandidate> candidates, Consistency options) {
+    /// Plans all candidates.
+    ///
+    /// @param cramped the labels of those whose member has no room to export a further snapshot
+    CapturePlan(
+            ScopeContents inventory,
+            List<BackupCandidate> candidates,
+            Consistency options,
+            Set<String> cramped) {
+        this.cramped = cramped;
         this.inventory = inventory;
         this.options = options;
         this.attachments = inventory.attachments();
@@ -63,14 +73,14 @@ final class CapturePlan {
         return groups;
     }
 
-    /// Returns, by label, why a candidate is not exported: an instance has a bad key.
+    /// Returns, by label, why a candidate is not exported: a bad key, or a pause without snapshots.
     Map<String, Phrase> refused() {
         return refused;
     }
 
     /// Returns what keeps an option from taking effect.
     List<Remark> remarks() {
-        return remarks;
+        return remarks.stream().distinct().toList();
     }
 
     /// Returns the archives as they will be read, without sizes and checksums.
@@ -144,6 +154,13 @@ final class CapturePlan {
             return;
         }
         boolean interrupts = interrupts(wishes);
+        var blocked = part.stream().filter(this::isBlocked).findFirst();
+        if (interrupts && blocked.isPresent()) {
+            var remark = blockedRemark(Tone.DANGER, blocked.get());
+            remarks.add(remark);
+            part.forEach(one -> refused.put(one.label(), remark.sentences()));
+            return;
+        }
         var targets = new ArrayList<InterruptionTarget>();
         wishes.forEach((user, own) -> {
             if (interrupts || !own.before().isEmpty() || !own.after().isEmpty()) {
@@ -169,6 +186,23 @@ final class CapturePlan {
         } else {
             groups.add(new CaptureGroup(planned, targets, limit));
         }
+    }
+
+    /// Returns whether a candidate's project forbids snapshots, even to an administrator.
+    private boolean isBlocked(BackupCandidate one) {
+        return inventory.projects().stream()
+                .filter(project -> project.name().equals(one.project()))
+                .map(Project::config)
+                .anyMatch(config ->
+                        Flags.isOn(config.getOrDefault("restricted", ""))
+                                && !"allow".equals(config.get("restricted.snapshots")));
+    }
+
+    private static Remark blockedRemark(Tone tone, BackupCandidate one) {
+        return new Remark(
+                tone,
+                Phrase.of("backup.consistency.blocked", one.project()),
+                Phrase.of("backup.consistency.blocked.remedy"));
     }
 
     /// Reads the keys of an instance. A bad one is reported, and refuses the given candidates.
@@ -207,14 +241,18 @@ final class CapturePlan {
     }
 
     private Action action(Instance user, Consistency own) {
-        if (own.mode() == Mode.STOP && user.ephemeral()) {
-            remarks.add(Remark.neutral("backup.consistency.ephemeral", label(user)));
+        if (own.mode() != Mode.STOP || user.statusCode() == StatusCode.FROZEN) {
+            return Action.PAUSE;
         }
-        return own.mode() == Mode.STOP
-                        && !user.ephemeral()
-                        && user.statusCode() != StatusCode.FROZEN
-                ? Action.STOP
-                : Action.PAUSE;
+        if (user.ephemeral()) {
+            remarks.add(Remark.neutral("backup.consistency.ephemeral", label(user)));
+            return Action.PAUSE;
+        }
+        if (Flags.isOn(user.setting("security.protection.start"))) {
+            remarks.add(Remark.neutral("backup.consistency.protected", label(user)));
+            return Action.PAUSE;
+        }
+        return Action.STOP;
     }
 
     private Disk disk(BackupCandidate one, int archives, List<InterruptionTarget> targets) {
@@ -235,7 +273,13 @@ final class CapturePlan {
             method = Method.STOPPED;
         } else if (actions.contains(Action.PAUSE)) {
             method = Method.PAUSED;
+        } else if (isBlocked(one)) {
+            remarks.add(blockedRemark(Tone.CAUTION, one));
+            method = Method.RUNNING;
         } else if (!atomic) {
+            method = Method.RUNNING;
+        } else if (cramped.contains(one.label())) {
+            remarks.add(Remark.caution("backup.consistency.cramped", one.label()));
             method = Method.RUNNING;
         } else {
             method = archives + dependentPools.size() == 1 ? Method.SNAPSHOT : Method.SEPARATE;

@@ -26,6 +26,23 @@ class BackupRoomTest {
     }
 
     @Test
+    void namesTheExportsThatWouldFitWithoutTheirSnapshot() {
+        var room =
+                new BackupRoom(
+                        SIZES,
+                        0,
+                        0,
+                        OptionalLong.empty(),
+                        Map.of("m1", List.of("a", "b", "c")),
+                        SIZES.keySet(),
+                        Map.of(),
+                        measured(31));
+
+        assertThat(room.refused()).containsOnlyKeys("b", "c");
+        assertThat(room.cramped()).containsExactly("b");
+    }
+
+    @Test
     void refusesAFolderThatIsSmallerThanTheLastArchives() {
         assertThat(room(SIZES, 60, Map.of()).obstacle()).isEmpty();
         assertThat(room(SIZES, 61, Map.of()).obstacle()).isPresent();

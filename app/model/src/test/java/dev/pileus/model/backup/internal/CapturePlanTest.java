@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.backup.internal.Consistency.Mode;
@@ -11,12 +12,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CapturePlanTest {
     private final List<Instance> instances = new ArrayList<>();
     private final List<BackupCandidate> volumes = new ArrayList<>();
+    private final List<Project> projects = new ArrayList<>();
+    private Set<String> cramped = Set.of();
     private BackupScope scope = BackupScope.EVERYTHING;
 
     @Test
@@ -55,7 +59,8 @@ class CapturePlanTest {
                 new CapturePlan(
                         contents(),
                         contents().selected(),
-                        new Consistency(Mode.SNAPSHOT, 60, "sync", ""));
+                        new Consistency(Mode.SNAPSHOT, 60, "sync", ""),
+                        cramped);
 
         assertThat(methods(plan)).containsExactly("a paused", "data paused");
         assertThat(targets(plan)).containsExactly("a STOP sync", "b PAUSE ");
@@ -97,9 +102,40 @@ class CapturePlanTest {
         assertThat(methods(plan(Mode.PAUSE))).containsExactly("data running");
     }
 
+    @Test
+    void aProjectThatBlocksSnapshotsIsNeitherPromisedOneMomentNorPausedInVain() {
+        projects.add(new Project("default", "", Map.of("restricted", "true"), List.of()));
+        running("a", "zfs", Map.of(), Map.of());
+
+        assertThat(methods(plan(Mode.SNAPSHOT))).containsExactly("a running");
+        assertThat(plan(Mode.SNAPSHOT).remarks()).hasSize(1);
+        assertThat(plan(Mode.STOP).refused()).containsOnlyKeys("default/a");
+        assertThat(targets(plan(Mode.STOP))).isEmpty();
+
+        var allowing = Map.of("restricted", "true", "restricted.snapshots", "allow");
+        projects.set(0, new Project("default", "", allowing, List.of()));
+        assertThat(methods(plan(Mode.PAUSE))).containsExactly("a paused");
+    }
+
+    @Test
+    void onlyTheDefaultDoesWithoutASnapshotForLackOfRoom() {
+        running("a", "zfs", Map.of(), Map.of());
+        cramped = Set.of("default/a");
+
+        assertThat(methods(plan(Mode.SNAPSHOT))).containsExactly("a running");
+        assertThat(methods(plan(Mode.PAUSE))).containsExactly("a paused");
+    }
+
+    @Test
+    void anInstanceThatMayNotBeStartedIsNotStopped() {
+        running("a", "dir", Map.of("security.protection.start", "true"), Map.of());
+
+        assertThat(targets(plan(Mode.STOP))).containsExactly("a PAUSE ");
+    }
+
     private CapturePlan plan(Mode mode) {
         return new CapturePlan(
-                contents(), contents().selected(), new Consistency(mode, 60, "", ""));
+                contents(), contents().selected(), new Consistency(mode, 60, "", ""), cramped);
     }
 
     private ScopeContents contents() {
@@ -111,7 +147,7 @@ class CapturePlanTest {
                                                 Map.of("name", name, "driver", name),
                                                 StoragePool.class))
                         .toList();
-        return new ScopeContents(scope, List.of(), pools, instances, volumes);
+        return new ScopeContents(scope, projects, pools, instances, volumes);
     }
 
     private void running(
