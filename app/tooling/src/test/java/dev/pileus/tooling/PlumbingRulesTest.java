@@ -66,7 +66,7 @@ class PlumbingRulesTest {
                     .and(
                             not(
                                     named(
-                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|Decompression")))
+                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|Decompression|LocalCompression")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")
