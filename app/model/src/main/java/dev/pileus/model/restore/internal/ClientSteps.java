@@ -66,6 +66,10 @@ record ClientSteps(
         var wider = confined.stream().filter(this::isKeptOtherwise).findFirst();
         if (certificate.getNotAfter().toInstant().isBefore(settings.now())) {
             draft.add(Remark.caution("backupsettings.client.expired", title));
+        } else if (!lostLimits().isEmpty()) {
+            draft.omit(
+                    title,
+                    Phrase.of("backupsettings.client.unlimited", RestoreDraft.some(lostLimits())));
         } else if (wider.isPresent()) {
             draft.omit(title, Phrase.of("backupsettings.client.wider", wider.get().name()));
         } else {
@@ -90,6 +94,13 @@ record ClientSteps(
             draft.add(Remark.caution("backupsettings.clients"));
             draft.confirm("backupsettings.confirm.clients");
         }
+    }
+
+    /// Returns the keys that may have limited the clients, and that the target has not set.
+    private List<String> lostLimits() {
+        return ClientAuthorization.limitingKeys(settings.saved().config()).stream()
+                .filter(key -> !settings.present().config().containsKey(key))
+                .toList();
     }
 
     /// Returns whether the target has a project of this name that keeps other restrictions.

@@ -185,6 +185,20 @@ class SettingsRestoreTest {
     }
 
     @Test
+    void trustsNoClientWithoutTheKeysThatLimitedIt() {
+        config.putAll(Map.of("authorization.scriptlet", "old", "user.site", "a"));
+        config.put("authorization.client.tls", "scriptlet");
+        config.put("authorization.client.tls-restricted", "tls");
+        clients.add(client("auditor", "client", false, NOW));
+
+        var plan = plan();
+
+        assertThat(StepFixture.rows(plan)).containsExactly("/1.0 user.site");
+        assertThat(StepFixture.ENGLISH.text(plan.omitted().getFirst().sentence()))
+                .contains("auditor", ": authorization.client.tls, authorization.scriptlet.");
+    }
+
+    @Test
     void takesNoAliasFromAnotherImage() {
         images.addAll(List.of(image("aa", "base", "latest"), image("bb", "old")));
         presentImages.addAll(List.of(image("bb"), image("cc", "latest")));
