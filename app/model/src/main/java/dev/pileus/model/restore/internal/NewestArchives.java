@@ -64,6 +64,11 @@ final class NewestArchives {
                 }
                 if (backup.equals(base) && !wasReachedEarlier(one)) {
                     omissions.add(one);
+                } else if (mayHideSelected(backup, one)) {
+                    omissions.add(
+                            one.subject().isEmpty()
+                                    ? new BackupOmission(one.reason(), backup.id(), one.detail())
+                                    : one);
                 } else if (one.reason().isFault() && !selection.isSingle()) {
                     remarks.add(
                             Remark.caution(
@@ -132,6 +137,14 @@ final class NewestArchives {
 
     private Stream<StoredBackup> covering() {
         return witnesses.stream().filter(one -> selection.isWithin(manifest(one).scope()));
+    }
+
+    /// Returns whether something selected may have existed that the backup could not even name. The
+    /// cluster still lists what an unreachable member holds.
+    private boolean mayHideSelected(StoredBackup backup, BackupOmission omission) {
+        return BackupHistory.BLIND.contains(omission.reason())
+                && (selection.project().isEmpty()
+                        || manifest(backup).scope().includesProject(selection.project()));
     }
 
     private boolean wasReachedEarlier(BackupOmission omission) {

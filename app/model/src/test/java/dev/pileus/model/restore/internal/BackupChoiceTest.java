@@ -107,6 +107,20 @@ class BackupChoiceTest {
     }
 
     @Test
+    void reportsANewerRunThatCouldNotListEverything() throws IOException {
+        sample.add(WEB).volume("data", "m2");
+        write(OLDER);
+        sample.items.removeLast();
+        var unread = new BackupOmission(Reason.UNREAD, "storage-pools/local/volumes", "");
+        sample.omissions.add(unread);
+        write(NEWER + "-incomplete");
+
+        assertThat(origins()).isEqualTo(Map.of("web", NEWER, "data", OLDER));
+        assertThat(source().omissions()).containsExactly(unread);
+        assertThat(choose(OLDER, "").source().omissions()).isEmpty();
+    }
+
+    @Test
     void passesOverOnlyTheDamagedAndTheDoubtfulArchives() throws IOException {
         sample.add(WEB).add(stopped("flipped")).add(stopped("moved"));
         write(OLDER);
