@@ -19,9 +19,11 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +86,7 @@ class RestoreFidelityIT {
                 config device add web files disk pool=default source=files path=/files
                 """);
         var trusted = site.query("certificates");
+        leaveCertificate(cluster);
 
         assertThat(
                         backUpAndRestoreLater(
@@ -96,6 +99,16 @@ class RestoreFidelityIT {
         assertThat(site.query("certificates").values())
                 .containsExactlyInAnyOrderElementsOf(trusted.values());
         return site;
+    }
+
+    /// Adds what a killed restore leaves in the trust store.
+    private static void leaveCertificate(RealCluster cluster) {
+        var left =
+                new ClientCertificates(InstantSource.system(), new SecureRandom())
+                        .create(MemberUpload.CLIENT);
+        try (var server = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
+            server.certificates().add(MemberUpload.CLIENT, left.certificate(), List.of("default"));
+        }
     }
 
     /// Restores by a clock at which some snapshots have expired, while the server's own clock lets

@@ -206,7 +206,18 @@ class RestoreIT {
                     .contains("m3 cannot go to m3");
             site.restore(0, "--instance web --name twin --yes");
             site.client("cluster remove m3 --force --yes");
-            site.restore(0, "--member m3=m2 --yes");
+            // No certificate could upload to m2, so m1 imports the instance, and moves it.
+            site.client("config set authorization.client.tls-restricted=deny");
+            // A folder in the way fails that move.
+            var leftover =
+                    Files.createDirectory(
+                            cluster.member("m2")
+                                    .stateDir()
+                                    .resolve("storage-pools/default/containers/web"));
+            assertThat(site.restore(1, "--member m3=m2 --yes"))
+                    .contains("may lose their hard links", "web was imported, but");
+            Files.deleteIfExists(leftover);
+            assertThat(site.restore(0, "--member m3=m2 --yes")).contains("Finish the import");
             assertThat(site.client("config device get web files source")).isEqualTo("files");
 
             assertThat(site.client("list -f csv -c nL").lines())

@@ -1,5 +1,6 @@
 package dev.pileus.model.restore.internal;
 
+import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
@@ -50,7 +51,7 @@ public enum MemberUpload {
                 || Capabilities.of(told).importsOnTarget()) {
             return DIRECT;
         }
-        if (server.firstEndpoint() instanceof Endpoint.Https) {
+        if (server.firstEndpoint() instanceof Endpoint.Https || !admitsCertificate(told)) {
             return MOVE;
         }
         try (var anonymous = open(server, member, null)) {
@@ -59,6 +60,13 @@ public enum MemberUpload {
         } catch (ClientException unreachable) {
             return MOVE;
         }
+    }
+
+    /// Only an administrator, who sees the address, may add one, and the server may deny it the
+    /// import.
+    private static boolean admitsCertificate(Server server) {
+        return server.config().containsKey("cluster.https_address")
+                && ClientAuthorization.limitingKeys(server.config()).isEmpty();
     }
 
     /// Runs an import with the client that is to send its archive.
@@ -74,15 +82,23 @@ public enum MemberUpload {
             ServerApi server, ImportTarget target, Consumer<ServerApi> upload) {
         var time = InstantSource.offset(InstantSource.system(), BACKDATED);
         var identity = new ClientCertificates(time, new SecureRandom()).create(CLIENT);
+        // A killed run leaves its entry. An upload that has begun needs its own no more.
+        server.certificates().list().stream()
+                .filter(one -> one.name().equals(CLIENT) && one.restricted())
+                .forEach(one -> distrust(server, one.fingerprint()));
         try (var member = open(server, target.member(), identity)) {
             server.certificates().add(CLIENT, identity.certificate(), List.of(target.project()));
             upload.accept(member);
         } finally {
-            try {
-                server.certificates().delete(identity.fingerprint().hex());
-            } catch (ClientException failure) {
-                LOG.warn("Cannot remove {} from the trust store: {}", identity, failure.toString());
-            }
+            distrust(server, identity.fingerprint().hex());
+        }
+    }
+
+    private static void distrust(ServerApi server, String fingerprint) {
+        try {
+            server.certificates().delete(fingerprint);
+        } catch (ClientException failure) {
+            LOG.warn("Cannot remove {} from the trust store: {}", fingerprint, failure.toString());
         }
     }
 
