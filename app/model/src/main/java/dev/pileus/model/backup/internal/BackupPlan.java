@@ -90,6 +90,7 @@ public final class BackupPlan implements PlannedChange {
                         survey,
                         layout.capture(),
                         room,
+SnapshotRoom.shortages(api, survey.inventory().pools(), layout.capture().groups(), room::unpackedSize),
                         obstacles);
         return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
     }

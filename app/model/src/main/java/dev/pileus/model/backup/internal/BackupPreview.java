@@ -17,6 +17,7 @@ record BackupPreview(
         BackupSurvey survey,
         CapturePlan capture,
         BackupRoom room,
+        List<Remark> poolShortages,
         List<Remark> obstacles) {
 
     boolean isIncomplete() {
@@ -38,6 +39,7 @@ record BackupPreview(
         cautions.addAll(survey.settingsNotes());
         survey.blockingProjects()
                 .forEach(project -> cautions.add(Remark.danger("backup.plan.blocked", project)));
+        cautions.addAll(poolShortages);
         cautions.addAll(new CapturePreview(capture, room, settings).remarks());
         return cautions;
     }

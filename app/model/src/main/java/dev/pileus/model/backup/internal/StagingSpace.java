@@ -60,7 +60,7 @@ record StagingSpace(long free, boolean inferred) {
                 .map(free -> new StagingSpace(free, true));
     }
 
-    private static Optional<Long> poolFree(ServerApi api, String member, String pool) {
+    static Optional<Long> poolFree(ServerApi api, String member, String pool) {
         return SurveyReads.optional(() -> api.storagePools().usage(member, pool).space())
                 .filter(space -> space.total() > 0)
                 .map(space -> space.total() - space.used());

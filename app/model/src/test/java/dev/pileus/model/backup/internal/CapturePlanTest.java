@@ -2,6 +2,9 @@ package dev.pileus.model.backup.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Project;
@@ -131,6 +134,28 @@ class CapturePlanTest {
         running("a", "dir", Map.of("security.protection.start", "true"), Map.of());
 
         assertThat(targets(plan(Mode.STOP))).containsExactly("a PAUSE ");
+    }
+
+    @Test
+    void warnsOfADirPoolThatItsSnapshotsWouldFill() throws Exception {
+        running("a", "dir", Map.of(), Map.of("source", volume("data")));
+        running("b", "dir", Map.of(), Map.of());
+        running("c", "dir", Map.of(), Map.of());
+
+        assertThat(shortages(Mode.PAUSE, 21))
+                .containsExactly(
+                        Remark.caution("backup.room.pool.short", "dir", new Phrase.Bytes(42), new Phrase.Bytes(40)));
+        assertThat(shortages(Mode.PAUSE, 20)).isEmpty();
+        assertThat(shortages(Mode.SNAPSHOT, 50)).isEmpty();
+    }
+
+    private List<Remark> shortages(Mode mode, long size) throws Exception {
+        try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
+                var client = lxd.client()) {
+            lxd.answer("/1.0/storage-pools/dir/resources", Map.of("space", Map.of("total", 100, "used", 60)));
+            lxd.answer("/1.0/storage-pools/zfs/resources", Map.of("space", Map.of("total", 100, "used", 99)));
+            return SnapshotRoom.shortages(client, contents().pools(), plan(mode).groups(), _ -> size);
+        }
     }
 
     private CapturePlan plan(Mode mode) {
