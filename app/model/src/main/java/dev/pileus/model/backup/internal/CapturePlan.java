@@ -1,5 +1,6 @@
 package dev.pileus.model.backup.internal;
 
+import java.util.function.Function;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
@@ -66,6 +67,15 @@ final class CapturePlan {
         inventory.selectedInstances().stream()
                 .filter(one -> !one.isUp())
                 .forEach(one -> optionsOf(one, List.of()));
+        warnIfUnused(options.before(), InterruptionTarget::before);
+        warnIfUnused(options.after(), InterruptionTarget::after);
+    }
+
+    private void warnIfUnused(String command, Function<InterruptionTarget, String> planned) {
+        var targets = groups.stream().flatMap(group -> group.targets().stream());
+        if (!command.isEmpty() && targets.map(planned).noneMatch(command::equals)) {
+            remarks.add(Remark.caution("backup.consistency.unused"));
+        }
     }
 
     /// Returns the groups of all candidates that are not [#refused].

@@ -58,12 +58,7 @@ class CapturePlanTest {
         running("c", "dir", Map.of(), Map.of());
         scope = new BackupScope(List.of(), List.of("a"));
 
-        var plan =
-                new CapturePlan(
-                        contents(),
-                        contents().selected(),
-                        new Consistency(Mode.SNAPSHOT, 60, "sync", ""),
-                        cramped);
+        var plan = plan(new Consistency(Mode.SNAPSHOT, 60, "sync", ""));
 
         assertThat(methods(plan)).containsExactly("a paused", "data paused");
         assertThat(targets(plan)).containsExactly("a STOP sync", "b PAUSE ");
@@ -137,6 +132,19 @@ class CapturePlanTest {
     }
 
     @Test
+    void saysThatNoSelectedInstanceRunsACommand() {
+        running("a", "dir", Map.of(), Map.of("source", volume("data")));
+        assertThat(plan(new Consistency(Mode.PAUSE, 60, "lock", "unlock")).remarks()).isEmpty();
+
+        scope = new BackupScope(List.of(), List.of("data"));
+
+        var unused = Remark.caution("backup.consistency.unused");
+        assertThat(plan(new Consistency(Mode.PAUSE, 60, "lock", "")).remarks()).containsExactly(unused);
+        assertThat(plan(new Consistency(Mode.SNAPSHOT, 60, "", "unlock")).remarks()).containsExactly(unused);
+        assertThat(plan(Mode.PAUSE).remarks()).isEmpty();
+    }
+
+    @Test
     void warnsOfADirPoolThatItsSnapshotsWouldFill() throws Exception {
         running("a", "dir", Map.of(), Map.of("source", volume("data")));
         running("b", "dir", Map.of(), Map.of());
@@ -159,8 +167,11 @@ class CapturePlanTest {
     }
 
     private CapturePlan plan(Mode mode) {
-        return new CapturePlan(
-                contents(), contents().selected(), new Consistency(mode, 60, "", ""), cramped);
+        return plan(new Consistency(mode, 60, "", ""));
+    }
+
+    private CapturePlan plan(Consistency options) {
+        return new CapturePlan(contents(), contents().selected(), options, cramped);
     }
 
     private ScopeContents contents() {
