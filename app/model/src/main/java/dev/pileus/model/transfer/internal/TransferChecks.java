@@ -145,9 +145,19 @@ final class TransferChecks {
                 Right.DELETE.refusal(volume.entity(), source).ifPresent(obstacles::add);
                 cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
                 losses.add(Phrase.of("transfer.volume.consent", volume.title()));
+                warnOfBackups(volume.title());
             } else {
                 cautions.add(Remark.neutral("transfer.volume.kept", volume.title()));
             }
+        }
+    }
+
+    private void warnOfBackups(String volume) {
+        var names = survey.source().volumeBackups().get(volume);
+        if (names == null) {
+            cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
+        } else if (!names.isEmpty()) {
+            cautions.add(Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.pileus.model.transfer.internal;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.pileus.api.Server;
 import dev.pileus.model.connections.ClusterConnection;
 import java.util.List;
@@ -10,13 +12,14 @@ import java.util.List;
 /// @param driver of the original's pool
 /// @param bytes the used size of the root disk; 0 if the server does not tell it
 /// @param volumes those that move with the original
+/// @param volumeBackups their stored backups, by title; lacks a volume whose list was not read
 record TransferSource(
         String name,
         Server server,
         ProjectRules rules,
         String driver,
         long bytes,
-        List<VolumeReading> volumes) {
+        List<VolumeReading> volumes, Map<String, List<String>> volumeBackups) {
     static TransferSource read(
             String name,
             ClusterConnection source,
@@ -25,12 +28,15 @@ record TransferSource(
             boolean moves) {
         var api = source.api();
         var instance = original.instance();
+        List<VolumeReading> volumes = moves ? VolumeReading.attached(api, instance) : List.of();
+        var backups = new HashMap<String, List<String>>();
+        volumes.forEach(one -> one.storedBackups(api).ifPresent(names -> backups.put(one.title(), names)));
         return new TransferSource(
                 name,
                 source.server(),
                 new ProjectRules(api.projects().get(instance.project()).value().config()),
                 api.storagePools().get(original.pool()).value().driver(),
                 bytes,
-                moves ? VolumeReading.attached(api, instance) : List.of());
+volumes, backups);
     }
 }

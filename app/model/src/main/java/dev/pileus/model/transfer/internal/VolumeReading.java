@@ -1,5 +1,9 @@
 package dev.pileus.model.transfer.internal;
 
+import tools.jackson.databind.JsonNode;
+import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.client.ClientException;
+import java.util.Optional;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
@@ -73,6 +77,17 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
     /// Returns the name of the volume that a disk attaches, without a path within it.
     static String name(Map<String, String> disk) {
         return disk.getOrDefault("source", "").replaceFirst("/.*", "");
+    }
+
+    /// Returns the names of the backups that the server stores of it, if it tells them; blocks.
+    Optional<List<String>> storedBackups(ServerApi server) {
+        var path = new ExportSource(volume.project(), pool, volume.location(), volume.name()).path("backups");
+        try {
+            var listed = server.collections().at(volume.location()).list(path, volume.project(), JsonNode.class);
+            return Optional.of(listed.stream().map(one -> one.path("name").asString("")).sorted().toList());
+        } catch (ClientException unknown) {
+            return Optional.empty();
+        }
     }
 
     Entity.Volume entity() {

@@ -7,6 +7,9 @@ import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
 import static dev.pileus.model.transfer.internal.SampleTransfer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
@@ -74,6 +77,29 @@ class TransferChecksTest {
     void asksBeforeAMoveLeavesADiskBehind() {
         var plan = plan(Kind.MOVE, WEB.device("data", "type=disk", "source=/srv"), cluster());
         assertThat(plan.losses()).contains(Phrase.of("transfer.disks.consent", "data"));
+    }
+
+    @Test
+    void namesTheStoredBackupsOfAVolumeThatAMoveDeletes() throws Exception {
+        var path = "/1.0/storage-pools/local/volumes/custom/data/backups";
+        try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
+                var client = lxd.client()) {
+            lxd.answer(path, List.of(Map.of("name", "monday")));
+            assertThat(cautionsWithVolume(client)).contains("local/data will be lost: monday");
+            assertThat(cautionsWithVolume(client, "/1.0/instances/other")).doesNotContain("lost");
+            lxd.answer(path, List.of());
+            assertThat(cautionsWithVolume(client)).doesNotContain("lost");
+            lxd.fail(path, 500, "database is locked");
+            assertThat(cautionsWithVolume(client)).contains("local/data could not be listed");
+        }
+    }
+
+    private static String cautionsWithVolume(ServerApi server, String... users) {
+        var fields = Map.of("name", "data", "project", "default", "used_by", List.of(users));
+        var volume = new VolumeReading("local", Json.mapper().convertValue(fields, StorageVolume.class), List.of());
+        var backups = volume.storedBackups(server).map(names -> Map.of(volume.title(), names));
+        var source = new TransferSource("a", cluster().image().server(), new ProjectRules(Map.of()), "btrfs", 0, List.of(volume), backups.orElse(Map.of()));
+        return text(new TransferChecks(move(source), cluster().image()).plan().cautions());
     }
 
     @Test
