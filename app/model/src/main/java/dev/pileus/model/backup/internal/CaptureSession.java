@@ -104,7 +104,7 @@ final class CaptureSession implements AutoCloseable {
         var expiry = download.staged().time().instant().plus(EXPIRY);
         var volume = one.volume();
         try {
-            var accepted =
+            var accepted = download.staged().request(name, () ->
                     volume == null
                             ? api.instances()
                                     .snapshot(
@@ -115,7 +115,7 @@ final class CaptureSession implements AutoCloseable {
                                     .snapshot(
                                             one.pool(),
                                             volume,
-                                            new NewVolumeSnapshot(name, "", expiry));
+                                            new NewVolumeSnapshot(name, "", expiry)));
             OperationWaiter.finish(api, accepted, EXPIRY);
         } catch (RuntimeException failure) {
             LOG.warn("Cannot take a snapshot of {}", disk.label(), failure);

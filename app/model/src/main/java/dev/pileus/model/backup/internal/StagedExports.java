@@ -1,5 +1,8 @@
 package dev.pileus.model.backup.internal;
 
+import dev.pileus.client.Failure;
+import java.net.HttpURLConnection;
+import java.util.function.Supplier;
 import dev.pileus.api.Json;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
@@ -50,6 +53,24 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
     /// Notes a snapshot likewise. Its name is short, since LVM limits that of a volume.
     String addSnapshot(ExportSource source) throws IOException {
         return note("pileus-backup-" + UUID.randomUUID().toString().substring(24), source);
+    }
+
+    /// Sends the request for a noted snapshot, and drops the note if it is forbidden: nothing was
+    /// created, and the deletion would be forbidden too.
+    <T> T request(String name, Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (ClientException failed) {
+            if (failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN)
+                    || failed.failure() instanceof Failure.NotTrusted) {
+                try {
+                    Files.delete(file(name));
+                } catch (IOException kept) {
+                    failed.addSuppressed(kept);
+                }
+            }
+            throw failed;
+        }
     }
 
     /// Returns whether a snapshot is of a run into any folder.
