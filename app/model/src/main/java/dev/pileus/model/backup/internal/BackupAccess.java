@@ -1,5 +1,7 @@
 package dev.pileus.model.backup.internal;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
@@ -16,9 +18,23 @@ import java.util.stream.Stream;
 final class BackupAccess {
     private BackupAccess() {}
 
-    /// Records a partial view, or else settings that are hidden, and returns whether the identity
-    /// sees the server's settings.
-    static boolean check(ServerApi api, Server server, ScopeContents inventory, SurveyReads reads) {
+    /// What an identity sees.
+    ///
+    /// @param mayMiss whether lists may lack entities of a project, or of any for `""`
+    record View(boolean seesSettings, Predicate<String> mayMiss) {
+        /// Returns the labels of the volumes that hidden instances may write to. Servers filter
+        /// `used_by` too, and any project may share the volumes of the default one.
+        Set<String> obscured(List<BackupCandidate> candidates) {
+            return candidates.stream()
+                    .filter(one -> one.volume() != null && !one.isIso())
+                    .filter(one -> mayMiss.test(one.project().equals(Project.DEFAULT) ? "" : one.project()))
+                    .map(BackupCandidate::label)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /// Records a partial view, or else settings that are hidden.
+    static View check(ServerApi api, Server server, ScopeContents inventory, SurveyReads reads) {
         var method = server.authUserMethod();
         boolean remote =
                 method.isEmpty()
@@ -35,13 +51,14 @@ final class BackupAccess {
                         .filter(view -> view.extent() != IdentityView.Extent.BY_CERTIFICATE)
                         .<Predicate<String>>map(view -> view::mayMiss)
                         .orElseGet(() -> withoutGrants(server, inventory, hidden));
-        if ((remote && keys.contains("authorization.scriptlet"))
+        boolean scripted = remote && keys.contains("authorization.scriptlet");
+        if (scripted
                 || needed(inventory).anyMatch(mayMiss.or(name -> isUnlisted(name, inventory)))) {
             reads.omit(Reason.PARTIAL_VIEW, "", "");
         } else if (hidden || mayMiss.test(Project.DEFAULT)) {
             reads.omit(Reason.SETTINGS_HIDDEN, "", "");
         }
-        return !hidden;
+        return new View(!hidden, mayMiss.or(_ -> scripted));
     }
 
     /// Returns the projects that hold the scope's instances, volumes and profiles; `""` stands for

@@ -111,7 +111,7 @@ SnapshotRoom.shortages(api, survey.inventory().pools(), layout.capture().groups(
                             survey.inventory(),
                             survey.candidates(),
                             settings.consistency(),
-                            cramped);
+                            cramped, survey.obscured());
             return new Layout(capture, BackupRoom.read(api, survey, capture, settings));
         }
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.backup.internal;
 
+import java.util.Set;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Image;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 /// @param members empty for a standalone server
 /// @param reachable the settings of the members that answer; a standalone server has the name `""`
 /// @param candidates what can be exported
+/// @param obscured the labels of the volumes among them whose users may be hidden
 /// @param settings empty unless the scope is everything
 record BackupSurvey(
         Server server,
@@ -32,6 +34,7 @@ record BackupSurvey(
         Map<String, Map<String, String>> reachable,
         ScopeContents inventory,
         List<BackupCandidate> candidates,
+        Set<String> obscured,
         SavedSettings settings,
         List<BackupOmission> omissions) {
     static final String STAGING_VOLUME = "storage.backups_volume";
@@ -62,10 +65,10 @@ record BackupSurvey(
                         ? Map.of("", server.config())
                         : SurveyReads.byKey(online, member -> probe(api, member));
         var inventory = ScopeContents.read(api, scope, reads);
-        boolean seesSettings = BackupAccess.check(api, server, inventory, reads);
+        var view = BackupAccess.check(api, server, inventory, reads);
         var settings =
                 scope.isEverything()
-                        ? new SettingsReader(api, reads, seesSettings)
+                        ? new SettingsReader(api, reads, view.seesSettings())
                                 .read(server.config(), reachable, listed, inventory)
                         : SavedSettings.NONE;
         var selected = inventory.selected();
@@ -95,7 +98,7 @@ record BackupSurvey(
                 members,
                 reachable,
                 inventory,
-                List.copyOf(candidates),
+                List.copyOf(candidates), view.obscured(candidates),
                 settings,
                 reads.omissions());
     }

@@ -40,6 +40,7 @@ final class CapturePlan {
     private final Map<String, List<Attachment>> attachments;
     private final Set<String> atomicPools;
     private final Set<String> cramped;
+    private final Set<String> obscured;
     private final List<CaptureGroup> groups = new ArrayList<>();
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Phrase> refused = new HashMap<>();
@@ -48,11 +49,13 @@ final class CapturePlan {
     /// Plans all candidates.
     ///
     /// @param cramped the labels of those whose member has no room to export a further snapshot
+    /// @param obscured the labels of the volumes whose users may be hidden
     CapturePlan(
             ScopeContents inventory,
             List<BackupCandidate> candidates,
             Consistency options,
-            Set<String> cramped) {
+            Set<String> cramped, Set<String> obscured) {
+        this.obscured = obscured;
         this.cramped = cramped;
         this.inventory = inventory;
         this.options = options;
@@ -295,11 +298,17 @@ final class CapturePlan {
             method = archives + dependentPools.size() == 1 ? Method.SNAPSHOT : Method.SEPARATE;
         }
         var idle = writers(one).filter(user -> !user.isUp()).toList();
-        return new Disk(one, method, written && method != Method.RUNNING, atomic, idle);
+        boolean snapshot = written && method != Method.RUNNING;
+        if (obscured.contains(one.label())) {
+            // Keeps the snapshot, which is right if no hidden user exists, but promises nothing.
+            remarks.add(Remark.caution("backup.consistency.obscured"));
+            method = Method.RUNNING;
+        }
+        return new Disk(one, method, snapshot, atomic, idle);
     }
 
     /// Returns whether an instance uses a volume although no list shows that, as one of an
-    /// unreachable member or a hidden project.
+    /// unreachable member.
     private boolean hasUnlistedUser(BackupCandidate one) {
         return !one.isIso()
                 && Stream.ofNullable(one.volume())

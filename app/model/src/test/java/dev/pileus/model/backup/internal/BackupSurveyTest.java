@@ -71,6 +71,19 @@ class BackupSurveyTest {
     }
 
     @Test
+    void onlyAnIdentityThatSeesAllProjectsKnowsTheUsersOfSharedVolumes() {
+        assertThat(survey().obscured()).isEmpty();
+        settings(Map.of());
+        grant("viewer");
+        assertThat(survey().obscured()).isEmpty();
+
+        grant("project", "/1.0/projects/blue", "operator");
+        assertThat(survey("blue").obscured()).isEmpty();
+        grant("project", "/1.0/projects/default", "operator");
+        assertThat(survey("default").obscured()).containsExactly("default/local/of-default");
+    }
+
+    @Test
     void anIdentityWhoseGrantsAreUnknownMayMissAnything() {
         settings(Map.of());
         lxd.answer(IDENTITY, Map.of("fine_grained", false));

@@ -24,6 +24,7 @@ class CapturePlanTest {
     private final List<BackupCandidate> volumes = new ArrayList<>();
     private final List<Project> projects = new ArrayList<>();
     private Set<String> cramped = Set.of();
+    private Set<String> obscured = Set.of();
     private BackupScope scope = BackupScope.EVERYTHING;
 
     @Test
@@ -101,6 +102,19 @@ class CapturePlanTest {
     }
 
     @Test
+    void aVolumeWhoseUsersMayBeHiddenKeepsItsSnapshotButClaimsNoMoment() {
+        volume("idle");
+        running("a", "dir", Map.of(), Map.of("source", volume("data")));
+        obscured = Set.of("default/zfs/idle", "default/zfs/data");
+
+        var plan = plan(Mode.PAUSE);
+
+        assertThat(methods(plan)).containsExactly("a paused", "data running", "idle running");
+        assertThat(volumes).map(plan::takesSnapshot).containsExactly(false, true);
+        assertThat(plan.remarks()).containsExactly(Remark.caution("backup.consistency.obscured"));
+    }
+
+    @Test
     void aProjectThatBlocksSnapshotsIsNeitherPromisedOneMomentNorPausedInVain() {
         projects.add(new Project("default", "", Map.of("restricted", "true"), List.of()));
         running("a", "zfs", Map.of(), Map.of());
@@ -171,7 +185,7 @@ class CapturePlanTest {
     }
 
     private CapturePlan plan(Consistency options) {
-        return new CapturePlan(contents(), contents().selected(), options, cramped);
+        return new CapturePlan(contents(), contents().selected(), options, cramped, obscured);
     }
 
     private ScopeContents contents() {
