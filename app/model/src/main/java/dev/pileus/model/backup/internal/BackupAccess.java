@@ -1,7 +1,5 @@
 package dev.pileus.model.backup.internal;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
@@ -9,8 +7,10 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.internal.BackupOmission.Reason;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.internal.IdentityView;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides whether an identity sees all that a scope needs, since servers filter their lists
@@ -27,7 +27,9 @@ final class BackupAccess {
         Set<String> obscured(List<BackupCandidate> candidates) {
             return candidates.stream()
                     .filter(one -> one.volume() != null && !one.isIso())
-                    .filter(one -> mayMiss.test(one.project().equals(Project.DEFAULT) ? "" : one.project()))
+                    .filter(one ->
+                            mayMiss.test(
+                                    one.project().equals(Project.DEFAULT) ? "" : one.project()))
                     .map(BackupCandidate::label)
                     .collect(Collectors.toSet());
         }

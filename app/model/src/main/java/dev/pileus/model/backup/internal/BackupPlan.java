@@ -90,7 +90,11 @@ public final class BackupPlan implements PlannedChange {
                         survey,
                         layout.capture(),
                         room,
-SnapshotRoom.shortages(api, survey.inventory().pools(), layout.capture().groups(), room::unpackedSize),
+                        SnapshotRoom.shortages(
+                                api,
+                                survey.inventory().pools(),
+                                layout.capture().groups(),
+                                room::unpackedSize),
                         obstacles);
         return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
     }
@@ -111,7 +115,8 @@ SnapshotRoom.shortages(api, survey.inventory().pools(), layout.capture().groups(
                             survey.inventory(),
                             survey.candidates(),
                             settings.consistency(),
-                            cramped, survey.obscured());
+                            cramped,
+                            survey.obscured());
             return new Layout(capture, BackupRoom.read(api, survey, capture, settings));
         }
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.backup.internal;
 
-import java.util.Set;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Image;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -98,7 +98,8 @@ record BackupSurvey(
                 members,
                 reachable,
                 inventory,
-                List.copyOf(candidates), view.obscured(candidates),
+                List.copyOf(candidates),
+                view.obscured(candidates),
                 settings,
                 reads.omissions());
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.backup.internal;
 
-import java.util.function.Function;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +54,8 @@ final class CapturePlan {
             ScopeContents inventory,
             List<BackupCandidate> candidates,
             Consistency options,
-            Set<String> cramped, Set<String> obscured) {
+            Set<String> cramped,
+            Set<String> obscured) {
         this.obscured = obscured;
         this.cramped = cramped;
         this.inventory = inventory;

@@ -104,18 +104,24 @@ final class CaptureSession implements AutoCloseable {
         var expiry = download.staged().time().instant().plus(EXPIRY);
         var volume = one.volume();
         try {
-            var accepted = download.staged().request(name, () ->
-                    volume == null
-                            ? api.instances()
-                                    .snapshot(
-                                            one.project(),
-                                            one.name(),
-                                            new NewSnapshot(name, false, expiry))
-                            : api.volumes()
-                                    .snapshot(
-                                            one.pool(),
-                                            volume,
-                                            new NewVolumeSnapshot(name, "", expiry)));
+            var accepted =
+                    download.staged()
+                            .request(
+                                    name,
+                                    () ->
+                                            volume == null
+                                                    ? api.instances()
+                                                            .snapshot(
+                                                                    one.project(),
+                                                                    one.name(),
+                                                                    new NewSnapshot(
+                                                                            name, false, expiry))
+                                                    : api.volumes()
+                                                            .snapshot(
+                                                                    one.pool(),
+                                                                    volume,
+                                                                    new NewVolumeSnapshot(
+                                                                            name, "", expiry)));
             OperationWaiter.finish(api, accepted, EXPIRY);
         } catch (RuntimeException failure) {
             LOG.warn("Cannot take a snapshot of {}", disk.label(), failure);

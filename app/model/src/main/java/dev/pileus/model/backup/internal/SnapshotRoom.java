@@ -23,7 +23,10 @@ record SnapshotRoom(String member, String pool) {
             List<CaptureGroup> groups,
             ToLongFunction<String> sizes) {
         var copying =
-                pools.stream().filter(one -> one.driver().equals("dir")).map(StoragePool::name).toList();
+                pools.stream()
+                        .filter(one -> one.driver().equals("dir"))
+                        .map(StoragePool::name)
+                        .toList();
         var places =
                 groups.stream()
                         .flatMap(group -> group.disks().stream())
@@ -31,7 +34,8 @@ record SnapshotRoom(String member, String pool) {
                         .filter(one -> copying.contains(one.pool))
                         .distinct()
                         .toList();
-        return SurveyReads.each(places, one -> one.shortage(api, one.needed(groups, sizes)).stream());
+        return SurveyReads.each(
+                places, one -> one.shortage(api, one.needed(groups, sizes)).stream());
     }
 
     private static SnapshotRoom of(Disk disk) {

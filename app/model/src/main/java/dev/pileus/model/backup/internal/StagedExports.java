@@ -1,13 +1,12 @@
 package dev.pileus.model.backup.internal;
 
-import dev.pileus.client.Failure;
-import java.net.HttpURLConnection;
-import java.util.function.Supplier;
 import dev.pileus.api.Json;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

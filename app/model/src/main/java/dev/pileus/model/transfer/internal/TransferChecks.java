@@ -157,7 +157,8 @@ final class TransferChecks {
         if (names == null) {
             cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
         } else if (!names.isEmpty()) {
-            cautions.add(Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
+            cautions.add(
+                    Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.pileus.model.transfer.internal;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.pileus.api.Server;
 import dev.pileus.model.connections.ClusterConnection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// What was read about the original's cluster.
 ///
@@ -19,7 +19,8 @@ record TransferSource(
         ProjectRules rules,
         String driver,
         long bytes,
-        List<VolumeReading> volumes, Map<String, List<String>> volumeBackups) {
+        List<VolumeReading> volumes,
+        Map<String, List<String>> volumeBackups) {
     static TransferSource read(
             String name,
             ClusterConnection source,
@@ -30,13 +31,15 @@ record TransferSource(
         var instance = original.instance();
         List<VolumeReading> volumes = moves ? VolumeReading.attached(api, instance) : List.of();
         var backups = new HashMap<String, List<String>>();
-        volumes.forEach(one -> one.storedBackups(api).ifPresent(names -> backups.put(one.title(), names)));
+        volumes.forEach(
+                one -> one.storedBackups(api).ifPresent(names -> backups.put(one.title(), names)));
         return new TransferSource(
                 name,
                 source.server(),
                 new ProjectRules(api.projects().get(instance.project()).value().config()),
                 api.storagePools().get(original.pool()).value().driver(),
                 bytes,
-volumes, backups);
+                volumes,
+                backups);
     }
 }

@@ -1,13 +1,11 @@
 package dev.pileus.model.transfer.internal;
 
-import tools.jackson.databind.JsonNode;
-import dev.pileus.client.internal.exports.ExportSource;
-import dev.pileus.client.ClientException;
-import java.util.Optional;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.copies.internal.DeviceFilters;
 import dev.pileus.model.store.Entity;
@@ -15,7 +13,9 @@ import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /// A custom volume with the sorted names of its snapshots.
 record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) {
@@ -81,10 +81,16 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
 
     /// Returns the names of the backups that the server stores of it, if it tells them; blocks.
     Optional<List<String>> storedBackups(ServerApi server) {
-        var path = new ExportSource(volume.project(), pool, volume.location(), volume.name()).path("backups");
+        var path =
+                new ExportSource(volume.project(), pool, volume.location(), volume.name())
+                        .path("backups");
         try {
-            var listed = server.collections().at(volume.location()).list(path, volume.project(), JsonNode.class);
-            return Optional.of(listed.stream().map(one -> one.path("name").asString("")).sorted().toList());
+            var listed =
+                    server.collections()
+                            .at(volume.location())
+                            .list(path, volume.project(), JsonNode.class);
+            return Optional.of(
+                    listed.stream().map(one -> one.path("name").asString("")).sorted().toList());
         } catch (ClientException unknown) {
             return Optional.empty();
         }

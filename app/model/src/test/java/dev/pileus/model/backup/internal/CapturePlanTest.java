@@ -2,15 +2,15 @@ package dev.pileus.model.backup.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Phrase;
-import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.backup.internal.Consistency.Mode;
+import dev.pileus.model.store.LxdStandIn;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -153,8 +153,10 @@ class CapturePlanTest {
         scope = new BackupScope(List.of(), List.of("data"));
 
         var unused = Remark.caution("backup.consistency.unused");
-        assertThat(plan(new Consistency(Mode.PAUSE, 60, "lock", "")).remarks()).containsExactly(unused);
-        assertThat(plan(new Consistency(Mode.SNAPSHOT, 60, "", "unlock")).remarks()).containsExactly(unused);
+        assertThat(plan(new Consistency(Mode.PAUSE, 60, "lock", "")).remarks())
+                .containsExactly(unused);
+        assertThat(plan(new Consistency(Mode.SNAPSHOT, 60, "", "unlock")).remarks())
+                .containsExactly(unused);
         assertThat(plan(Mode.PAUSE).remarks()).isEmpty();
     }
 
@@ -166,7 +168,11 @@ class CapturePlanTest {
 
         assertThat(shortages(Mode.PAUSE, 21))
                 .containsExactly(
-                        Remark.caution("backup.room.pool.short", "dir", new Phrase.Bytes(42), new Phrase.Bytes(40)));
+                        Remark.caution(
+                                "backup.room.pool.short",
+                                "dir",
+                                new Phrase.Bytes(42),
+                                new Phrase.Bytes(40)));
         assertThat(shortages(Mode.PAUSE, 20)).isEmpty();
         assertThat(shortages(Mode.SNAPSHOT, 50)).isEmpty();
     }
@@ -174,9 +180,14 @@ class CapturePlanTest {
     private List<Remark> shortages(Mode mode, long size) throws Exception {
         try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
                 var client = lxd.client()) {
-            lxd.answer("/1.0/storage-pools/dir/resources", Map.of("space", Map.of("total", 100, "used", 60)));
-            lxd.answer("/1.0/storage-pools/zfs/resources", Map.of("space", Map.of("total", 100, "used", 99)));
-            return SnapshotRoom.shortages(client, contents().pools(), plan(mode).groups(), _ -> size);
+            lxd.answer(
+                    "/1.0/storage-pools/dir/resources",
+                    Map.of("space", Map.of("total", 100, "used", 60)));
+            lxd.answer(
+                    "/1.0/storage-pools/zfs/resources",
+                    Map.of("space", Map.of("total", 100, "used", 99)));
+            return SnapshotRoom.shortages(
+                    client, contents().pools(), plan(mode).groups(), _ -> size);
         }
     }
 

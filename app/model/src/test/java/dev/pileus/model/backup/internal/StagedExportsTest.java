@@ -24,13 +24,18 @@ class StagedExportsTest {
     void aForbiddenSnapshotIsNoLeftover(int status, String text, int leftovers) throws Exception {
         try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
                 var client = lxd.client()) {
-            var staged = new StagedExports(new BackupFolder(folder), client, "c", InstantSource.fixed(NOW));
+            var staged =
+                    new StagedExports(
+                            new BackupFolder(folder), client, "c", InstantSource.fixed(NOW));
             var name = staged.addSnapshot(ExportSource.instance("default", "db"));
             lxd.fail("/1.0/instances/db/snapshots", status, text);
             lxd.fail("/1.0/instances/db/snapshots/" + name, status, text);
             var snapshot = new NewSnapshot(name, false, NOW);
 
-            assertThatThrownBy(() -> staged.request(name, () -> client.instances().snapshot("default", "db", snapshot)))
+            assertThatThrownBy(() ->
+                            staged.request(
+                                    name,
+                                    () -> client.instances().snapshot("default", "db", snapshot)))
                     .isInstanceOf(ClientException.class);
 
             assertThat(staged.clearAll()).isEqualTo(leftovers);

@@ -39,7 +39,13 @@ final class SampleTransfer {
 
     static TransferSource source(String driver, Map<String, String> project) {
         return new TransferSource(
-                "a", cluster().image().server(), new ProjectRules(project), driver, 0, List.of(), Map.of());
+                "a",
+                cluster().image().server(),
+                new ProjectRules(project),
+                driver,
+                0,
+                List.of(),
+                Map.of());
     }
 
     static TransferSurvey survey(Kind kind, Guest original, Scene target, TransferSource source) {

@@ -7,17 +7,17 @@ import static dev.pileus.model.transfer.internal.SampleTransfer.survey;
 import static dev.pileus.model.transfer.internal.SampleTransfer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.StorageVolume;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.restore.internal.ConfigRewrite;
 import dev.pileus.model.restore.internal.KeyTranslation;
+import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.transfer.internal.TransferOptions.Kind;
@@ -96,9 +96,21 @@ class TransferChecksTest {
 
     private static String cautionsWithVolume(ServerApi server, String... users) {
         var fields = Map.of("name", "data", "project", "default", "used_by", List.of(users));
-        var volume = new VolumeReading("local", Json.mapper().convertValue(fields, StorageVolume.class), List.of());
+        var volume =
+                new VolumeReading(
+                        "local",
+                        Json.mapper().convertValue(fields, StorageVolume.class),
+                        List.of());
         var backups = volume.storedBackups(server).map(names -> Map.of(volume.title(), names));
-        var source = new TransferSource("a", cluster().image().server(), new ProjectRules(Map.of()), "btrfs", 0, List.of(volume), backups.orElse(Map.of()));
+        var source =
+                new TransferSource(
+                        "a",
+                        cluster().image().server(),
+                        new ProjectRules(Map.of()),
+                        "btrfs",
+                        0,
+                        List.of(volume),
+                        backups.orElse(Map.of()));
         return text(new TransferChecks(move(source), cluster().image()).plan().cautions());
     }
 
