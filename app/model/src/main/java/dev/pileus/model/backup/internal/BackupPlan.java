@@ -83,6 +83,15 @@ public final class BackupPlan implements PlannedChange {
                                 folderFault(settings.folder()).or(room::obstacle).stream(),
                                 survey.obstacles().stream())
                         .toList();
+        var shortages = new ArrayList<Remark>();
+        for (var pool : survey.inventory().pools()) {
+            if (pool.driver().equals("dir")) {
+                for (var member : survey.reachable().keySet()) {
+                    room.inPool(api, member, pool.name(), layout.capture().groups())
+                            .ifPresent(shortages::add);
+                }
+            }
+        }
         var preview =
                 new BackupPreview(
                         ConnectionNames.obvious(connection),
@@ -90,11 +99,7 @@ public final class BackupPlan implements PlannedChange {
                         survey,
                         layout.capture(),
                         room,
-                        SnapshotRoom.shortages(
-                                api,
-                                survey.inventory().pools(),
-                                layout.capture().groups(),
-                                room::unpackedSize),
+                        shortages,
                         obstacles);
         return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
     }

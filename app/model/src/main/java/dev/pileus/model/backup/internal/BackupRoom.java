@@ -208,6 +208,24 @@ record BackupRoom(
         return Math.max(sizes.getOrDefault(label, 0L), last == null ? 0 : last.unpackedBytes());
     }
 
+    /// Warns if the snapshots in a member's `dir` pool, which are copies, would fill it. Counts the
+    /// largest groups that can be exported at once, as each deletes its snapshots; blocks.
+    Optional<Remark> inPool(ServerApi api, String member, String pool, List<CaptureGroup> groups) {
+        long need =
+                groups.stream()
+                        .map(one ->
+                                one.snapshotsIn(member, pool).mapToLong(this::unpackedSize).sum())
+                        .sorted(Comparator.reverseOrder())
+                        .limit(ExportQueue.PER_MEMBER)
+                        .reduce(0L, Long::sum);
+        var name = member.isEmpty() ? pool : pool + "@" + member;
+        var needed = new Phrase.Bytes(need);
+        return (need > 0 ? StagingSpace.poolFree(api, member, pool) : Optional.<Long>empty())
+                .filter(free -> need > free)
+                .map(Phrase.Bytes::new)
+                .map(free -> Remark.caution("backup.room.pool.short", name, needed, free));
+    }
+
     /// Returns the verdicts on both sides, apart from the [#obstacle].
     List<Remark> remarks() {
         return Stream.concat(Stream.of(inFolder()).filter(_ -> obstacle().isEmpty()), onMembers())

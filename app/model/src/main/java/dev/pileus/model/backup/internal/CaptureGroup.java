@@ -6,6 +6,7 @@ import dev.pileus.model.pause.internal.InterruptionTarget.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Instances and volumes that are brought to one moment together, since running instances share the
 /// volumes.
@@ -33,6 +34,13 @@ record CaptureGroup(List<Disk> disks, List<InterruptionTarget> targets, Duration
                 disks.stream().filter(one -> !labels.contains(one.label())).toList(),
                 targets,
                 maxPause);
+    }
+
+    Stream<String> snapshotsIn(String member, String pool) {
+        return disks.stream()
+                .filter(one -> one.snapshot && one.candidate.pool().equals(pool))
+                .filter(one -> one.candidate.member().equals(member))
+                .map(Disk::label);
     }
 
     boolean interrupts() {

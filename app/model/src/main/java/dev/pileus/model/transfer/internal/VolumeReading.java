@@ -5,7 +5,6 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.copies.internal.DeviceFilters;
 import dev.pileus.model.store.Entity;
@@ -81,16 +80,11 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
 
     /// Returns the names of the backups that the server stores of it, if it tells them; blocks.
     Optional<List<String>> storedBackups(ServerApi server) {
-        var path =
-                new ExportSource(volume.project(), pool, volume.location(), volume.name())
-                        .path("backups");
+        var path = Exportable.of(this).source().path("backups");
         try {
-            var listed =
-                    server.collections()
-                            .at(volume.location())
-                            .list(path, volume.project(), JsonNode.class);
-            return Optional.of(
-                    listed.stream().map(one -> one.path("name").asString("")).sorted().toList());
+            var calls = server.collections().at(volume.location());
+            var names = calls.list(path, volume.project(), JsonNode.class).stream();
+            return Optional.of(names.map(one -> one.path("name").asString("")).sorted().toList());
         } catch (ClientException unknown) {
             return Optional.empty();
         }

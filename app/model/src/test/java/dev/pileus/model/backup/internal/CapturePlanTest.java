@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -183,11 +184,27 @@ class CapturePlanTest {
             lxd.answer(
                     "/1.0/storage-pools/dir/resources",
                     Map.of("space", Map.of("total", 100, "used", 60)));
-            lxd.answer(
-                    "/1.0/storage-pools/zfs/resources",
-                    Map.of("space", Map.of("total", 100, "used", 99)));
-            return SnapshotRoom.shortages(
-                    client, contents().pools(), plan(mode).groups(), _ -> size);
+            var sizes =
+                    Map.of(
+                            "default/a",
+                            size,
+                            "default/b",
+                            size,
+                            "default/c",
+                            size,
+                            "default/zfs/data",
+                            99L);
+            var room =
+                    new BackupRoom(
+                            sizes,
+                            0,
+                            0,
+                            OptionalLong.empty(),
+                            Map.of(),
+                            Set.of(),
+                            Map.of(),
+                            Map.of());
+            return room.inPool(client, "", "dir", plan(mode).groups()).stream().toList();
         }
     }
 
