@@ -1,13 +1,13 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.BackupSettings;
-import dev.pileus.model.backupjob.internal.BackupJob;
-import dev.pileus.model.backupjob.internal.RunRecorder;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.retention.internal.RetentionPolicy;
+import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.model.internal.backup.job.RunRecorder;
+import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.text.Tone;
 import java.util.function.ToIntFunction;
 

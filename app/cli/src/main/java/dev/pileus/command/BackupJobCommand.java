@@ -2,10 +2,10 @@ package dev.pileus.command;
 
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
-import dev.pileus.model.backupjob.internal.BackupJournals;
-import dev.pileus.model.backupjob.internal.BackupSetup;
-import dev.pileus.model.backupjob.internal.SavedSchedule;
-import dev.pileus.model.backupjob.internal.ScheduleTurn;
+import dev.pileus.model.internal.backup.job.BackupJournals;
+import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.job.SavedSchedule;
+import dev.pileus.model.internal.backup.job.ScheduleTurn;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import picocli.CommandLine.Command;

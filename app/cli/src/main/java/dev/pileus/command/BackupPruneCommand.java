@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.BackupFolder;
-import dev.pileus.model.backup.internal.StoredBackup;
-import dev.pileus.model.backupjob.internal.BackupJournals;
-import dev.pileus.model.backupjob.internal.BackupOwners;
-import dev.pileus.model.retention.internal.Retention;
-import dev.pileus.model.retention.internal.RetentionDecision;
+import dev.pileus.model.internal.backup.job.BackupJournals;
+import dev.pileus.model.internal.backup.job.BackupOwners;
+import dev.pileus.model.internal.backup.retention.Retention;
+import dev.pileus.model.internal.backup.retention.RetentionDecision;
+import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.run.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.HashSet;

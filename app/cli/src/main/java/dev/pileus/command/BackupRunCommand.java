@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.BackupSettings;
-import dev.pileus.model.backupjob.internal.BackupJournals;
+import dev.pileus.model.internal.backup.job.BackupJournals;
+import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

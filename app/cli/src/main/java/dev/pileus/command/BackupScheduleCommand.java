@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.BackupScope;
-import dev.pileus.model.backup.internal.BackupSettings;
-import dev.pileus.model.backupjob.internal.BackupJob;
-import dev.pileus.model.backupjob.internal.BackupSchedule;
-import dev.pileus.model.backupjob.internal.BackupSetup;
+import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.model.internal.backup.job.BackupSchedule;
+import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.DayOfWeek;

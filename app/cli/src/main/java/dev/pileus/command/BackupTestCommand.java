@@ -1,13 +1,13 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backup.internal.BackupScope;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.proof.internal.BackupProof;
-import dev.pileus.model.proof.internal.ProofRequest;
+import dev.pileus.model.internal.backup.proof.BackupProof;
+import dev.pileus.model.internal.backup.proof.ProofRequest;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
+import dev.pileus.model.internal.backup.restore.RestoreSelection;
+import dev.pileus.model.internal.backup.run.BackupScope;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.restore.internal.BackupChoice;
-import dev.pileus.model.restore.internal.RestoreSelection;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.planfile.PlanInputs;
 import dev.pileus.model.request.MemberRequest;

@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backupjob.internal.JobAccess;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.connections.ConnectionBook;
@@ -15,6 +14,7 @@ import dev.pileus.model.connections.Target;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.fleet.internal.FleetEntry;
 import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.internal.backup.job.JobAccess;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;

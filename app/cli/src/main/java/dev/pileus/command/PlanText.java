@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.backupjob.internal.BackupAge;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;

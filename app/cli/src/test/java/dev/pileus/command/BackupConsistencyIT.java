@@ -2,9 +2,9 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.backup.internal.BackupItem;
-import dev.pileus.model.backup.internal.Capture.Method;
-import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.Capture.Method;
+import dev.pileus.model.internal.backup.run.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.backup.internal.BackupFolder;
-import dev.pileus.model.restore.internal.ArchiveImport;
-import dev.pileus.model.restore.internal.ConfigRewrite;
-import dev.pileus.model.restore.internal.ImportTarget;
-import dev.pileus.model.restore.internal.MemberUpload;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.ConfigRewrite;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.MemberUpload;
+import dev.pileus.model.internal.backup.run.BackupFolder;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.IncusCluster;

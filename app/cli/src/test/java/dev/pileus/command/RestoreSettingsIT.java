@@ -3,9 +3,9 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.backup.internal.BackupFolder;
-import dev.pileus.model.backup.internal.BackupOmission;
-import dev.pileus.model.backup.internal.StoredBackup;
+import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.run.BackupOmission;
+import dev.pileus.model.internal.backup.run.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop;
 
 import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.backup.internal.BackupDefinitions;
-import dev.pileus.model.backup.internal.BackupFolder;
-import dev.pileus.model.backup.internal.BackupItem;
-import dev.pileus.model.backup.internal.BackupManifest;
-import dev.pileus.model.backup.internal.BackupOmission;
-import dev.pileus.model.backup.internal.BackupScope;
+import dev.pileus.model.internal.backup.run.BackupDefinitions;
+import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.BackupManifest;
+import dev.pileus.model.internal.backup.run.BackupOmission;
+import dev.pileus.model.internal.backup.run.BackupScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

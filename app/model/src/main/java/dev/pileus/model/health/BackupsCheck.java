@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.backupjob.internal.BackupSetup;
-import dev.pileus.model.backupjob.internal.BackupStatus;
-import dev.pileus.model.backupjob.internal.RecordedRun;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.job.RecordedRun;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.instances.PowerChange.Power;
-import dev.pileus.model.pause.internal.PauseMark;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.instances.PowerChange.Power;
-import dev.pileus.model.pause.internal.PauseMark;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.UnreadPart.Part;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.backupjob.internal.BackupSetup;
-import dev.pileus.model.backupjob.internal.BackupStatus;
-import dev.pileus.model.backupjob.internal.RecordedRun;
+import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.job.RecordedRun;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

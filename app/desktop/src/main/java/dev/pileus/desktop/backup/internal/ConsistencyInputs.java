@@ -2,9 +2,9 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
-import dev.pileus.model.backup.internal.Consistency;
-import dev.pileus.model.backup.internal.Consistency.Mode;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.run.Consistency;
+import dev.pileus.model.internal.backup.run.Consistency.Mode;
 import dev.pileus.model.text.Phrase;
 import java.util.Arrays;
 import java.util.List;

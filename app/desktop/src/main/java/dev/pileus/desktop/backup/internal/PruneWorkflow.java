@@ -3,7 +3,7 @@ package dev.pileus.desktop.backup.internal;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.backupjob.internal.BackupJob;
+import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
-import dev.pileus.model.backupjob.internal.BackupSetup;
-import dev.pileus.model.retention.internal.RetentionPolicy;
+import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

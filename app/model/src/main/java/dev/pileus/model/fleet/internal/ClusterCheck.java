@@ -1,11 +1,11 @@
 package dev.pileus.model.fleet.internal;
 
-import dev.pileus.model.backupjob.internal.BackupStatus;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.MuteBook;
 import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.store.FreshImage;

@@ -1,8 +1,6 @@
 package dev.pileus.model.fleet.internal;
 
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.backupjob.internal.BackupJournal;
-import dev.pileus.model.backupjob.internal.BackupJournals;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
@@ -11,6 +9,8 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.internal.backup.job.BackupJournal;
+import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.pileus.model.fleet.internal;
 
 import dev.pileus.api.Server;
 import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.backupjob.internal.BackupStatus;
+import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;

@@ -1,7 +1,7 @@
 package dev.pileus.model.fleet.internal;
 
-import dev.pileus.model.backupjob.internal.BackupStatus;
-import dev.pileus.model.backupjob.internal.RecordedRun;
+import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.job.RecordedRun;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.internal.ArchiveTransfer;
-import dev.pileus.model.restore.internal.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.pileus.model.transfer.internal;
 
-import dev.pileus.model.restore.internal.ImportTarget;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.pileus.model.transfer.internal;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.restore.internal.ArchiveImport;
-import dev.pileus.model.restore.internal.ImportTarget;
-import dev.pileus.model.restore.internal.TargetCheck;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -2,12 +2,12 @@ package dev.pileus.model.transfer.internal;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.backup.restore.ConfigRewrite;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.restore.internal.ConfigRewrite;
-import dev.pileus.model.restore.internal.ImportTarget;
-import dev.pileus.model.restore.internal.MemberUpload;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;

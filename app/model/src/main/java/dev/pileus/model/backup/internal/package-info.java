@@ -1,5 +1,0 @@
-/// Backups of a cluster in a local folder: their format, and taking, listing and verifying them.
-@NullMarked
-package dev.pileus.model.backup.internal;
-
-import org.jspecify.annotations.NullMarked;

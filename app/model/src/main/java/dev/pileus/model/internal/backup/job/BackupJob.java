@@ -1,0 +1,249 @@
+package dev.pileus.model.internal.backup.job;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.remotes.ClientEnvironment;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.backup.retention.PrunePlan;
+import dev.pileus.model.internal.backup.retention.Retention;
+import dev.pileus.model.internal.backup.retention.RetentionDecision;
+import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.run.BackupPlan;
+import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// The backups of an open cluster: runs that record themselves, retention and the schedule. Methods
+/// block, and throw a [FailedException] with a text for the user.
+///
+/// @param configuration the console's configuration directory
+public record BackupJob(Path configuration, ClusterConnection connection, Clock clock) {
+    /// A request whose plan has been computed from reads of its own.
+    ///
+    /// @param forecast what retention will do
+    /// @param incomplete whether a backup is already known to become incomplete
+    public record Prepared(
+            Subject subject,
+            PlannedChange change,
+            List<RetentionDecision> forecast,
+            boolean incomplete)
+            implements Plannable {
+        @Override
+        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+            return change;
+        }
+
+        /// Adds no obstacle: a missing right makes a backup incomplete, and retention needs none.
+        @Override
+        public PlannedChange plan(ClusterImage image, PlanningContext context) {
+            return change;
+        }
+    }
+
+    /// The subject of all work that writes to a folder, of which one runs at a time.
+    private record Folder(String name) implements Subject {}
+
+    public BackupJournal journal() {
+        return new BackupJournals(configuration).of(connection);
+    }
+
+    public Prepared backUpAsSetUp() {
+        var setup = journal().requireSetup();
+        return backUp(setup.settings(), setup.retention());
+    }
+
+    /// Prepares a run that is recorded from the moment at which its plan runs, or as failed if it
+    /// cannot be prepared.
+    public Prepared backUp(BackupSettings settings, RetentionPolicy policy) {
+        try {
+            return preview(settings, policy);
+        } catch (ClientException | FailedException e) {
+            journal().recordFailure(settings, ErrorTexts.of(e), clock.instant());
+            throw e;
+        }
+    }
+
+    /// Does the same without recording a failure to prepare.
+    public Prepared preview(BackupSettings settings, RetentionPolicy policy) {
+        var journal = journal();
+        return backUp(
+                settings,
+                policy,
+                journal,
+                () -> journal.begin(settings.folder(), settings.scope(), clock.instant()));
+    }
+
+    /// Prepares a run whose recording has begun.
+    public Prepared backUp(BackupSettings settings, RetentionPolicy policy, RunRecorder begun) {
+        var journal = journal();
+        begun.confirm(journal);
+        return backUp(settings, policy, journal, () -> begun);
+    }
+
+    private Prepared backUp(
+            BackupSettings settings,
+            RetentionPolicy policy,
+            BackupJournal journal,
+            Supplier<RunRecorder> recording) {
+        journal.journals().requireMounted(settings.folder());
+        new FolderHistory(journal, settings.folder()).requireBackups();
+        var plan = BackupPlan.prepare(connection, settings, clock);
+        var retention = retention(settings.folder(), policy, journal);
+        var forecast =
+                policy.keepsAll()
+                        ? List.<RetentionDecision>of()
+                        : retention.forecast(List.of(plan.expected()));
+        return new Prepared(
+                new Folder(settings.folder().toString()),
+                new RecordedBackupPlan(plan, retention, forecast, recording),
+                forecast,
+                plan.isIncomplete());
+    }
+
+    /// Prepares the deletion of this cluster's old backups.
+    public Prepared prune(Path folder, RetentionPolicy policy) {
+        var retention = retention(folder, policy, journal());
+        var forecast = retention.forecast(List.of());
+        return new Prepared(
+                new Folder(folder.toString()), new PrunePlan(retention, forecast), forecast, false);
+    }
+
+    private Retention retention(Path folder, RetentionPolicy policy, BackupJournal journal) {
+        var owners = new BackupOwners(journal);
+        return new Retention(
+                new BackupFolder(folder),
+                policy,
+                clock,
+                backup -> Optional.of(owners.of(backup)).filter(journal.id()::equals));
+    }
+
+    /// Saves a schedule under its name, and writes the files for this system's scheduler. Enables
+    /// nothing.
+    public ScheduleInstructions schedule(BackupSetup setup) {
+        return schedule(setup, Optional.empty(), Optional.empty());
+    }
+
+    /// Does the same for a command line.
+    ///
+    /// @param passphraseFile empty to keep the one that is saved
+    public ScheduleInstructions schedule(
+            BackupSetup setup, Optional<Target> typed, Optional<Path> passphraseFile) {
+        if (connection.mark().readOnly()) {
+            throw new FailedException(Phrase.of("plan.readOnly"));
+        }
+        var journal = journal();
+        var process = ClientEnvironment.real();
+        var scheduler = scheduler(journal, setup.name());
+        var command =
+                JobCommand.of(
+                        JobCommand.launcher(process.system()),
+                        journal.id(),
+                        setup.name(),
+                        configuration,
+                        process);
+        var files =
+                new TreeMap<>(
+                        scheduler.files(
+                                command,
+                                setup.schedule(),
+                                clock.instant().atZone(clock.getZone())));
+        if (!setup.scope().isEverything()) {
+            BackupPlan.prepare(connection, setup.settings(), clock).obstacles().stream()
+                    .findFirst()
+                    .ifPresent(obstacle -> {
+                        throw new FailedException(obstacle.sentences());
+                    });
+        }
+        var earlier = journal.predecessor();
+        var replaced = journal.schedule(setup.name());
+        try {
+            var access =
+                    JobAccess.of(
+                            connection,
+                            ConnectionBook.in(configuration),
+                            typed,
+                            passphraseFile
+                                    .map(file -> file.toAbsolutePath().toString())
+                                    .or(() ->
+                                            replaced.flatMap(SavedSchedule::access)
+                                                    .flatMap(JobAccess::passphraseFile)));
+            journal.save(setup, Optional.of(access), clock.instant());
+            for (var file : files.entrySet()) {
+                // Creates the file for its owner alone, since a proxy's URL may hold a password.
+                AtomicFile.write(file.getKey(), "");
+                Files.writeString(file.getKey(), file.getValue(), scheduler.encoding());
+            }
+            var cautions =
+                    new ArrayList<>(access.cautions(connection.current(), connection.route()));
+            earlier.ifPresent(one ->
+                    cautions.add(
+                            Remark.caution(
+                                    "backupjob.earlier",
+                                    one.schedules().stream()
+                                            .flatMap(old ->
+                                                    scheduler(one, old.name()).disable().stream())
+                                            .collect(Collectors.joining("; ")))));
+            replaced.map(SavedSchedule::setup)
+                    .filter(old -> !old.equals(setup))
+                    .ifPresent(old ->
+                            cautions.add(
+                                    Remark.caution("backupjob.schedule.replaced", old.words())));
+            var all = journal.schedules().stream().map(SavedSchedule::setup).toList();
+            if (all.size() > 1) {
+                cautions.add(
+                        Remark.neutral(
+                                "backupjob.schedule.several",
+                                all.size(),
+                                BackupJournal.lines(all)));
+            }
+            cautions.add(scheduler.limits());
+            return new ScheduleInstructions(
+                    List.copyOf(files.keySet()),
+                    scheduler.enable(),
+                    scheduler.trial(),
+                    scheduler.disable(),
+                    cautions);
+        } catch (IOException e) {
+            throw journal.file().failed(e);
+        }
+    }
+
+    /// Forgets a schedule of this cluster, or else of the one that the connection used to lead to.
+    /// Returns the commands that disable it.
+    ///
+    /// @param name may be empty if there is only one
+    public List<String> unschedule(Optional<String> name) {
+        var own = journal();
+        var journal = own.predecessor().orElse(own);
+        var setup = journal.select(name);
+        journal.remove(setup.name());
+        return scheduler(journal, setup.name()).disable();
+    }
+
+    private static SystemScheduler scheduler(BackupJournal journal, String name) {
+        return SystemScheduler.of(
+                ClientEnvironment.real().system(),
+                name.equals(BackupSetup.DEFAULT) ? journal.id() : journal.id() + "-" + name,
+                journal.file().directory());
+    }
+}

@@ -1,0 +1,8 @@
+/// Pauses or stops instances around a piece of work, and always gives them back. Not API.
+///
+/// Three parties can resume an instance: the run itself (`Interruption`), its child process if the
+/// run is killed (`Watchdog`), and any later run if the computer or its link dies (`PauseMark`).
+@NullMarked
+package dev.pileus.model.internal.backup.pause;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package dev.pileus.model.internal.backup.proof;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.api.StatusCode;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.backup.pause.InstanceCommand;
+import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.BackupVerifier;
+import dev.pileus.model.internal.backup.run.DamageMark;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+
+/// The test of one instance. Leaves what it has imported to [ScratchProject#clear].
+///
+/// @param source the instance as it was backed up
+/// @param definition the instance as it is imported
+/// @param imports the volumes, and then the instance
+/// @param command empty if the instance is only started
+/// @param findings of the planning; one of the tone `DANGER` prevents the test
+record InstanceTrial(
+        BackupItem item,
+        Instance source,
+        Instance definition,
+        Map<BackupItem, ArchiveImport> imports,
+        String command,
+        List<Remark> findings) {
+    /// How long an instance must keep running before it counts as started.
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private static final Duration START = Duration.ofHours(1);
+    private static final Retry POLL = Retry.every(Duration.ofMillis(500));
+
+    /// A verdict with its reason, which is empty for a proven instance.
+    record Ending(Verdict verdict, Phrase reason) {}
+
+    Optional<Phrase> obstacle() {
+        return findings.stream()
+                .filter(one -> one.tone() == Tone.DANGER)
+                .map(Remark::sentences)
+                .findFirst();
+    }
+
+    /// Restores, starts and checks the instance; blocks. Failures are verdicts.
+    Ending run(ServerApi server, StoredBackup backup, Duration limit, DoubleConsumer share) {
+        var reached = Verdict.NOT_RESTORED;
+        try {
+            restore(server, backup, share);
+            reached = Verdict.NOT_RUNNING;
+            long pid = start(server, limit);
+            if (command.isEmpty()) {
+                return new Ending(Verdict.STARTED, Phrase.verbatim(""));
+            }
+            var result =
+                    new InstanceCommand(command, limit)
+                            .run(server, InstanceKey.of(definition), Task::isStopped);
+            if (result.failure().isPresent()) {
+                // A shell exits with 126 or 127 if it cannot execute or find the program.
+                boolean ran = !List.of(126, 127).contains(result.status().orElse(127));
+                return new Ending(
+                        ran ? Verdict.CHECK_FAILED : Verdict.CHECK_UNFINISHED,
+                        result.failure().get());
+            }
+            running(server, pid);
+            return new Ending(Verdict.PASSED, Phrase.verbatim(""));
+        } catch (ClientException | FailedException | UncheckedIOException e) {
+            return new Ending(reached, ErrorTexts.of(e));
+        }
+    }
+
+    private void restore(ServerApi server, StoredBackup backup, DoubleConsumer share) {
+        obstacle()
+                .ifPresent(why -> {
+                    throw new FailedException(why);
+                });
+        for (var archive : imports.keySet()) {
+            BackupVerifier.verify(
+                            backup, archive, ArchiveTransfer.progress(archive.bytes(), 0, 0, share))
+                    .ifPresent(damage -> {
+                        DamageMark.update(backup.directory(), true);
+                        throw new FailedException(damage);
+                    });
+        }
+        int done = 0;
+        for (var upload : imports.values()) {
+            int before = done++;
+            upload.run(server, part -> share.accept((before + part) / imports.size()));
+        }
+        var imported = server.instances().get(definition.project(), definition.name()).value();
+        if (!Isolation.holds(definition, imported)) {
+            throw new FailedException(Phrase.of("proof.notIsolated"));
+        }
+    }
+
+    /// Starts the instance, and returns its process ID once it has settled. A virtual machine runs
+    /// even without a system to boot, so its agent must answer.
+    private long start(ServerApi server, Duration limit) {
+        var start = new InstanceStateChange("start", 0, false, false);
+        OperationWaiter.finish(
+                server,
+                server.instances().change(definition.project(), definition.name(), start),
+                START);
+        long pid = server.instances().state(definition.project(), definition.name()).pid();
+        if (definition.isVirtualMachine()
+                && !POLL.within(limit).until(() -> running(server, pid).processes() > 0)) {
+            throw new FailedException(Phrase.of("proof.noAgent", limit));
+        }
+        var settled = Deadline.in(SETTLING);
+        if (!POLL.until(
+                () -> {
+                    boolean passed = settled.passed();
+                    running(server, pid);
+                    return passed;
+                })) {
+            throw new FailedException(Phrase.of("plan.stopped"));
+        }
+        return pid;
+    }
+
+    /// Returns the state; fails if the instance has stopped or restarted, or the user has
+    /// cancelled.
+    private InstanceState running(ServerApi server, long pid) {
+        if (Task.isStopped()) {
+            throw new FailedException(Phrase.of("plan.stopped"));
+        }
+        var state = server.instances().state(definition.project(), definition.name());
+        if (!List.of(StatusCode.RUNNING, StatusCode.READY).contains(state.statusCode())
+                || state.pid() != pid
+                || pid < 0) {
+            throw new FailedException(Phrase.of("proof.stopped"));
+        }
+        return state;
+    }
+}

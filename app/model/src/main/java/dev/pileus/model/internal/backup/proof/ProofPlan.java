@@ -1,0 +1,205 @@
+package dev.pileus.model.internal.backup.proof;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.BackupOmission;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
+/// is left behind.
+final class ProofPlan implements PlannedChange {
+    private static final int NAMED = 10;
+
+    private final StoredBackup backup;
+    private final ProofRequest request;
+    private final ScratchOwner owner;
+    private final ScratchProject project;
+    private final List<InstanceTrial> trials;
+    private final List<Remark> obstacles;
+    private final InstantSource time;
+    private final Runnable ended;
+
+    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time, Runnable ended) {
+        this.ended = ended;
+        this.owner = owner;
+        this.time = time;
+        backup = planner.backup();
+        request = planner.request();
+        project = planner.project();
+        trials =
+                backup.items().stream()
+                        .filter(one -> one.kind() == BackupItem.Kind.INSTANCE)
+                        .filter(one -> request.scope().includes(one.project(), one.name()))
+                        .map(planner::plan)
+                        .toList();
+        obstacles =
+                trials.isEmpty()
+                        ? List.of(Remark.danger("proof.none", backup.id()))
+                        : planner.obstacles();
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        return new PlanSheet(
+                messages.text("proof.plan.title", backup.id()),
+                messages.text(
+                        Phrase.of(
+                                "proof.plan.subtitle",
+                                new Phrase.FullMoment(backup.startedAt()),
+                                project.name())),
+                List.of(),
+                List.of(
+                        messages.text("plan.subject"),
+                        messages.text("plan.action"),
+                        "",
+                        messages.text("restore.plan.details"),
+                        ""),
+                trials.stream().map(trial -> row(trial, messages)).toList(),
+                "",
+                "",
+                Stream.concat(obstacles().stream(), cautions().stream()).toList(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("proof.plan.run"), obstacles().isEmpty(), false, ""));
+    }
+
+    private static PlanSheet.Row row(InstanceTrial trial, Messages messages) {
+        var obstacle = trial.obstacle();
+        var action = trial.command().isEmpty() ? "proof.step.start" : "proof.step.check";
+        return new PlanSheet.Row(
+                trial.item().label(),
+                trial.item().label(),
+                messages.text(obstacle.isPresent() ? "proof.step.impossible" : action),
+                "",
+                obstacle.map(messages::text).orElse(trial.command()),
+                "",
+                obstacle.isPresent() ? Tone.DANGER : Tone.OK);
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return obstacles;
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var all = new ArrayList<>(gaps());
+        trials.stream()
+                .flatMap(trial -> trial.findings().stream())
+                .filter(one -> one.tone() != Tone.DANGER)
+                .distinct()
+                .forEach(all::add);
+        note(all, "proof.note.privileged", one -> isPrivileged(one.definition()));
+        note(
+                all,
+                "proof.note.unprivileged",
+                one -> isPrivileged(one.source()) && !request.privileged());
+        note(
+                all,
+                "proof.note.disks",
+                one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
+        note(all, "proof.note.unchecked", one -> one.command().isEmpty());
+        var used =
+                trials.stream()
+                        .flatMap(one -> one.imports().keySet().stream())
+                        .map(BackupItem::label)
+                        .collect(Collectors.toSet());
+        var unused =
+                backup.items().stream()
+                        .map(BackupItem::label)
+                        .filter(one -> !used.contains(one))
+                        .toList();
+        if (!unused.isEmpty()) {
+            all.add(Remark.neutral("proof.note.untested", Phrase.firstOf(unused, NAMED, ", ")));
+        }
+        return all;
+    }
+
+    private static boolean isPrivileged(Instance instance) {
+        return Flags.isOn(instance.setting(Isolation.PRIVILEGED));
+    }
+
+    private static long disks(Instance instance) {
+        return instance.expandedDevices().values().stream()
+                .filter(device -> "disk".equals(device.get("type")))
+                .count();
+    }
+
+    private void note(List<Remark> all, String key, Predicate<InstanceTrial> applies) {
+        var names = trials.stream().filter(applies).map(one -> one.item().label()).toList();
+        if (!names.isEmpty()) {
+            all.add(Remark.caution(key, Phrase.firstOf(names, NAMED, ", ")));
+        }
+    }
+
+    /// Returns what was asked for and is not in the backup.
+    private List<Remark> gaps() {
+        var scope = request.scope();
+        var items = trials.stream().map(InstanceTrial::item).toList();
+        var absent =
+                Stream.concat(
+                        scope.names().stream()
+                                .filter(name ->
+                                        items.stream().noneMatch(one -> one.name().equals(name))),
+                        scope.projects().stream()
+                                .filter(name ->
+                                        items.stream()
+                                                .noneMatch(one -> one.project().equals(name))));
+        var faults =
+                backup.manifest().orElseThrow().omissions().stream()
+                        .filter(one -> one.reason().isFault() && mayConcern(one))
+                        .toList();
+        var damage =
+                backup.problems().stream()
+                        .filter(_ -> scope.isEverything())
+                        .map(problem -> new Remark(Tone.DANGER, problem));
+        return Stream.of(
+                        absent.map(name -> Remark.danger("proof.absent", name)),
+                        damage,
+                        BackupOmission.remarks(faults).stream())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /// Returns whether an omission may hide a selected instance. One without a label may hide any.
+    private boolean mayConcern(BackupOmission omission) {
+        var label = omission.subject().split("/", -1);
+        return (label.length > 1 && !label[0].isEmpty())
+                ? request.scope().includes(label[0], label[1])
+                : request.scope().names().isEmpty();
+    }
+
+    boolean leavesOut() {
+        return !gaps().isEmpty() || trials.stream().anyMatch(one -> one.obstacle().isPresent());
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("proof.plan.activity", backup.id()));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var outcome =
+                new ProofRun(permit.server(), progress, backup, project, time)
+                        .run(owner, trials, request.limit(), gaps());
+        ended.run();
+        return outcome;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.pileus.model.internal.backup.proof;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The result of one test of one instance.
+///
+/// @param backupAt the start of the tested backup
+public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, Verdict verdict) {
+    public ProofResult {
+        Stream.of(instance, backupAt, testedAt, verdict).forEach(Objects::requireNonNull);
+    }
+
+    /// Identifies an instance across backups.
+    ///
+    /// @param cluster the fingerprint of the cluster that was backed up
+    /// @param name `PROJECT/NAME`
+    /// @param origin tells the instance from an earlier one of that name
+    public record Tested(String cluster, String name, String origin) {
+        public Tested {
+            Stream.of(cluster, name, origin).forEach(Objects::requireNonNull);
+        }
+
+        static Tested of(StoredBackup backup, BackupItem item) {
+            var origin = item.identity().origin();
+            return new Tested(
+                    backup.manifest().orElseThrow().cluster().certificate(),
+                    item.label(),
+                    origin.isEmpty() ? item.sha256() : origin);
+        }
+    }
+
+    /// How far a test came.
+    public enum Verdict {
+        NOT_RESTORED,
+        /// Failed to start, or stopped again.
+        NOT_RUNNING,
+        /// The command could not run, or outlasted its limit.
+        CHECK_UNFINISHED,
+        CHECK_FAILED,
+        /// Runs, and has no command.
+        STARTED,
+        PASSED;
+
+        public boolean isProven() {
+            return this == STARTED || this == PASSED;
+        }
+
+        public Tone tone() {
+            return isProven() ? Tone.OK : Tone.DANGER;
+        }
+
+        @JsonValue
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public Phrase words() {
+            return Phrase.of("proof.verdict." + id());
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.pileus.model.internal.backup.proof;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
+import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+
+/// Runs the trials of a plan in turn, stores each verdict, and cleans up. Used for one run.
+final class ProofRun {
+    private final ServerApi server;
+    private final Progress progress;
+    private final StoredBackup backup;
+    private final ScratchProject project;
+    private final InstantSource time;
+    private final Map<Object, State> states = new HashMap<>();
+    private final List<Remark> remarks = new ArrayList<>();
+    private final List<Verdict> verdicts = new ArrayList<>();
+
+    ProofRun(
+            ServerApi server,
+            Progress progress,
+            StoredBackup backup,
+            ScratchProject project,
+            InstantSource time) {
+        this.server = server;
+        this.progress = progress;
+        this.backup = backup;
+        this.project = project;
+        this.time = time;
+    }
+
+    /// Blocks until the scratch project is removed.
+    ///
+    /// @param gaps what was asked for and has no trial
+    Outcome run(ScratchOwner owner, List<InstanceTrial> trials, Duration limit, List<Remark> gaps) {
+        try (var _ = owner.lock();
+                var _ = backup.hold()) {
+            removeOwnProjects();
+            var results = ProofResults.of(owner.configuration(), backup);
+            // Fails before the first import if no verdict could be stored.
+            var _ = results.read();
+            try {
+                project.create(server);
+                runAll(trials, limit, results);
+            } finally {
+                removeOwnProjects();
+            }
+        } catch (ClientException | FailedException e) {
+            remarks.add(new Remark(Tone.DANGER, Phrase.of("proof.aborted"), ErrorTexts.of(e)));
+        }
+        remarks.addAll(gaps);
+        int passed = Collections.frequency(verdicts, Verdict.PASSED);
+        int started = Collections.frequency(verdicts, Verdict.STARTED);
+        boolean done =
+                passed + started == trials.size()
+                        && remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
+        var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
+        remarks.addFirst(
+                new Remark(
+                        done ? Tone.OK : Tone.DANGER,
+                        Phrase.of(done ? "proof.done" : "proof.failed", backup.id()),
+                        counts));
+        return new Outcome(done, remarks.stream().distinct().toList(), states, Optional.empty());
+    }
+
+    private void runAll(List<InstanceTrial> trials, Duration limit, ProofResults results) {
+        for (var trial : trials) {
+            var label = trial.item().label();
+            int index = verdicts.size();
+            DoubleConsumer share =
+                    part -> {
+                        requireNotStopped();
+                        progress.tell(
+                                Phrase.of("proof.progress", label), (index + part) / trials.size());
+                    };
+            share.accept(0);
+            tell(label, new State(Phrase.of("plan.stage.running"), Tone.OK));
+            var ending =
+                    ScopedValue.where(Task.STOPPED, progress::isStopped)
+                            .call(() -> trial.run(server, backup, limit, share));
+            var verdict = ending.verdict();
+            if (!verdict.isProven()) {
+                // A cancelled test says nothing about the backup.
+                requireNotStopped();
+                remarks.add(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("proof.notProven", label, verdict.words()),
+                                ending.reason()));
+            }
+            verdicts.add(verdict);
+            tell(label, new State(verdict.words(), verdict.tone()));
+            results.add(
+                    new ProofResult(
+                            Tested.of(backup, trial.item()),
+                            backup.startedAt(),
+                            time.instant(),
+                            verdict));
+            project.clear(server, trial.definition().name());
+        }
+    }
+
+    private void requireNotStopped() {
+        if (progress.isStopped()) {
+            throw new FailedException(Phrase.of("plan.stopped"));
+        }
+    }
+
+    /// Removes this console's scratch projects, and names those of others, which may be in use.
+    private void removeOwnProjects() {
+        progress.tell(Phrase.of("proof.cleaning"), -1);
+        for (var found : ScratchProject.among(server.projects().list())) {
+            if (!found.owner().equals(project.owner())) {
+                remarks.add(Remark.caution("proof.foreign", found.name()));
+                continue;
+            }
+            try {
+                found.remove(server);
+            } catch (ClientException | FailedException e) {
+                remarks.add(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("proof.leftover", found.name()),
+                                ErrorTexts.of(e)));
+            }
+        }
+    }
+
+    private void tell(String row, State state) {
+        states.put(row, state);
+        progress.tell(row, state);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Versioned;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The address of an instance, volume or definition on a server.
+///
+/// @param path the segments below `/1.0`
+/// @param project empty for a cluster-wide object
+/// @param member empty unless each member may have one of that name
+record ApiObject(List<String> path, String project, String member) {
+    ApiObject {
+        path = List.copyOf(path);
+    }
+
+    static ApiObject of(String collection, String project, String name) {
+        return new ApiObject(List.of(collection, name), project, "");
+    }
+
+    static ApiObject of(BackupItem.Kind kind, ImportTarget target) {
+        return switch (kind) {
+            case INSTANCE -> of("instances", target.project(), target.name());
+            case VOLUME ->
+                    new ApiObject(
+                            List.of(
+                                    "storage-pools",
+                                    target.pool(),
+                                    "volumes",
+                                    StorageVolume.CUSTOM,
+                                    target.name()),
+                            target.project(),
+                            target.member());
+        };
+    }
+
+    String title() {
+        return project.isEmpty()
+                ? path.getLast()
+                : new InstanceKey(project, path.getLast()).title();
+    }
+
+    Versioned<ObjectNode> get(ServerApi server) {
+        return server.collections().at(member).get(path, project, ObjectNode.class);
+    }
+
+    Optional<ObjectNode> find(ServerApi server) {
+        try {
+            return Optional.of(get(server).value());
+        } catch (ClientException failure) {
+            if (failure.isNotFound()) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    void create(ServerApi server, Object body) {
+        server.collections().at(member).create(path.subList(0, path.size() - 1), project, body);
+    }
+
+    /// Changes the object, unless another client changes it meanwhile.
+    void edit(ServerApi server, Consumer<ObjectNode> change) {
+        var present = get(server);
+        change.accept(present.value());
+        server.collections().at(member).update(path, project, present.value(), present.etag());
+    }
+}

@@ -1,0 +1,163 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.yaml.YamlException;
+import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.base.internal.tar.TarEditor;
+import dev.pileus.client.BackupCalls;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/// Changes the configuration in the archive of an instance or volume while it is uploaded. The
+/// servers' override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a
+/// key nor reach snapshots. Root disks are left to the header for the pool.
+///
+/// @param detached the devices to turn off in the instance, but not in its snapshots
+/// @param now expiry dates up to this time are cleared, or the server would delete those snapshots
+/// @param replacement supplies all keys and devices of the instance and its snapshots, which lose
+///   their profiles
+record ArchiveRewrite(
+        ConfigRewrite rewrite, Set<String> detached, Instant now, Optional<Instance> replacement) {
+    static final Map<String, String> TURNED_OFF = Map.of("type", "none");
+
+    private static final Set<String> DOCUMENTS =
+            Set.of(
+                    ArchiveSnapshots.INDEX,
+                    "backup/container/backup.yaml",
+                    "backup/virtual-machine/backup.yaml");
+
+    ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
+        this(rewrite, detached, now, Optional.empty());
+    }
+
+    /// Returns the writer of an archive, which sends the file's own bytes if nothing in it changes.
+    ///
+    /// @param progress receives the number of bytes read from the file
+    BackupCalls.ArchiveWriter writer(Path file, LongConsumer progress) {
+        boolean changes = changes(file);
+        return upload -> {
+            try (var channel = Files.newByteChannel(file)) {
+                var bytes = ArchiveTransfer.reporting(channel, progress);
+                if (changes) {
+                    try (var plain = Decompression.of(bytes);
+                            var packed = new FastGzip(upload)) {
+                        TarEditor.copy(plain, packed, DOCUMENTS, this::edit);
+                        // Reads to the end, where gzip verifies its checksum.
+                        plain.transferTo(OutputStream.nullOutputStream());
+                    }
+                } else {
+                    bytes.transferTo(upload);
+                }
+            }
+        };
+    }
+
+    /// Decides by the index, which is the first entry and repeats the configuration.
+    private boolean changes(Path file) {
+        var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);
+        var snapshots = ArchiveSnapshots.read(file, now);
+        if (snapshots.isEmpty() && equals(unchanged)) {
+            return false;
+        }
+        try {
+            var index = ArchiveSnapshots.index(file);
+            if (index.lines().noneMatch("config:"::equals)) {
+                return !equals(unchanged);
+            }
+            return snapshots.filter(one -> !one.expired().isEmpty()).isPresent()
+                    || index.contains(ConfigRewrite.BACKUP_MARKS)
+                    || !edit(index).equals(unchanged.edit(index));
+        } catch (IOException unreadable) {
+            throw new FailedException(
+                    Phrase.of(
+                            "exports.file.unreadable",
+                            file.toString(),
+                            ArchiveTransfer.reason(unreadable)));
+        }
+    }
+
+    /// Edits the text of `index.yaml` or `backup.yaml`.
+    String edit(String text) {
+        try {
+            var unexpired =
+                    YamlWriter.write(ArchiveSnapshots.unexpired(YamlReader.read(text), now));
+            return YamlWriter.write(document(YamlReader.read(unexpired)));
+        } catch (YamlException invalid) {
+            throw new FailedException(Phrase.of("restore.import.invalid", ErrorTexts.of(invalid)));
+        }
+    }
+
+    private Map<String, Object> document(YamlNode document) {
+        var result = new LinkedHashMap<String, Object>();
+        document.entries()
+                .forEach((key, value) ->
+                        result.put(
+                                key,
+                                switch (key) {
+                                    case "config" -> value.isMap() ? document(value) : value;
+                                    case "container", "instance" -> instance(value, detached);
+                                    case "snapshots" ->
+                                            value.items().stream()
+                                                    .map(one -> instance(one, Set.of()))
+                                                    .toList();
+                                    default -> value;
+                                }));
+        return result;
+    }
+
+    private Object instance(YamlNode described, Set<String> turnedOff) {
+        if (!described.isMap()) {
+            return described;
+        }
+        var devices = new TreeMap<String, Map<String, String>>();
+        described
+                .get("devices")
+                .entries()
+                .forEach((name, device) -> devices.put(name, texts(device)));
+        devices.replaceAll(
+                (_, keys) -> new DeviceReferences(keys).isRoot() ? keys : rewrite.device(keys));
+        rewrite.added().forEach(devices::putIfAbsent);
+        turnedOff.forEach(name -> devices.put(name, TURNED_OFF));
+        var result = new LinkedHashMap<String, Object>(described.entries());
+        result.put("config", rewrite.config(texts(described.get("config"))));
+        result.put("devices", devices);
+        replacement.ifPresent(other -> {
+            result.putAll(Map.of("config", other.config(), "expanded_config", other.config()));
+            result.putAll(Map.of("devices", other.devices(), "expanded_devices", other.devices()));
+            result.putAll(Map.of("profiles", List.of(), "ephemeral", false, "stateful", false));
+        });
+        return result;
+    }
+
+    private static Map<String, String> texts(YamlNode map) {
+        var texts = new TreeMap<String, String>();
+        map.entries().forEach((key, value) -> texts.put(key, value.text()));
+        return texts;
+    }
+
+    /// Compresses again, since servers store the upload on their system disk before they unpack it.
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream output) throws IOException {
+            super(output, Decompression.BUFFER);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.BackupVerifier;
+import dev.pileus.model.internal.backup.run.DamageMark;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Verifies one archive of a backup and imports it, or completes the import of an interrupted run.
+///
+/// @param volumes those that this restore must have imported before
+record ArchiveTask(
+        StoredBackup backup,
+        BackupItem item,
+        ArchiveImport upload,
+        List<ApiObject> volumes,
+        RestoreJournal journal)
+        implements Task {
+    /// The progress (0 to 1) at which the checksum is known.
+    private static final double VERIFIED = 0.15;
+
+    @Override
+    public void run(ServerApi server) {
+        run(server, _ -> {});
+    }
+
+    @Override
+    public void run(ServerApi server, DoubleConsumer share) {
+        volumes.forEach(volume ->
+                requireRestored(
+                        journal.find(volume, server),
+                        Phrase.of("restore.item.needs", volume.title())));
+        var object = ApiObject.of(item.kind(), upload.target());
+        if (upload instanceof ArchiveImport.OfInstance instance
+                && journal.find(object, server)
+                        .filter(one -> one.archive().equals(item.sha256()))
+                        .isPresent()) {
+            instance.finish(server);
+        } else {
+            BackupVerifier.verify(
+                            backup,
+                            item,
+                            ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, share))
+                    .ifPresent(damage -> {
+                        DamageMark.update(backup.directory(), true);
+                        throw new FailedException(damage);
+                    });
+            upload.requireFreeName(server);
+            journal.begin(object, item.sha256(), expectedUuid());
+            upload.create(server, part -> share.accept(VERIFIED + (1 - VERIFIED) * part));
+        }
+        journal.end(object, item.sha256(), server);
+    }
+
+    private String expectedUuid() {
+        return upload instanceof ArchiveImport.OfInstance instance
+                ? instance.rewrite()
+                        .config(instance.source().config())
+                        .getOrDefault(ConfigRewrite.UUID_KEY, "")
+                : "";
+    }
+
+    private static void requireRestored(Optional<RestoreJournal.Entry> entry, Phrase otherwise) {
+        if (entry.filter(RestoreJournal.Entry::done).isEmpty()) {
+            throw new FailedException(otherwise);
+        }
+    }
+
+    /// Leaves out the backup, which lists every archive: steps are keys of maps.
+    @Override
+    public int hashCode() {
+        return upload.target().hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ArchiveTask task
+                && upload.equals(task.upload)
+                && volumes.equals(task.volumes);
+    }
+
+    /// Starts an instance, provided that it is the restored one.
+    record Start(ImportTarget target, RestoreJournal journal) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            requireRestored(
+                    journal.find(ApiObject.of(BackupItem.Kind.INSTANCE, target), server),
+                    Phrase.of("restore.item.notStarted"));
+            if (target.findInstance(server).filter(Instance::isUp).isEmpty()) {
+                OperationWaiter.finish(
+                        server,
+                        server.instances()
+                                .change(
+                                        target.project(),
+                                        target.name(),
+                                        new InstanceState.InstanceStateChange(
+                                                "start", 0, false, false)),
+                        Duration.ofHours(1));
+            }
+        }
+    }
+}

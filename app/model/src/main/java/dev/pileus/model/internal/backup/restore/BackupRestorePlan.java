@@ -1,0 +1,224 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Restores from a backup. Succeeds only if nothing that was asked for is left out.
+///
+/// @param essential the steps whose failure ends the restore
+/// @param remarks obstacles, cautions and notes
+/// @param statements what the user must acknowledge
+/// @param restored the instances and volumes of this run and of interrupted ones
+record BackupRestorePlan(
+        StoredBackup backup,
+        Phrase target,
+        List<Step> steps,
+        Set<Step> essential,
+        List<Omitted> omitted,
+        List<Remark> remarks,
+        List<Phrase> statements,
+        List<ApiObject> restored,
+        RestoreJournal journal,
+        Findings findings)
+        implements StepPlan {
+    /// What the plan and its result say about the archives.
+    ///
+    /// @param backups the IDs of those that hold them
+    /// @param whole false if an archive may lack files
+    record Findings(List<String> backups, List<Remark> cautions, boolean whole) {}
+
+    BackupRestorePlan(
+            StoredBackup backup,
+            Phrase target,
+            List<Step> steps,
+            Set<Step> essential,
+            List<Omitted> omitted,
+            List<Remark> remarks,
+            List<Phrase> statements,
+            List<ApiObject> restored,
+            RestoreJournal journal) {
+        this(
+                backup,
+                target,
+                steps,
+                essential,
+                omitted,
+                remarks,
+                statements,
+                restored,
+                journal,
+                new Findings(List.of(backup.id()), List.of(), true));
+    }
+
+    BackupRestorePlan with(Findings other) {
+        return new BackupRestorePlan(
+                backup,
+                target,
+                steps,
+                essential,
+                omitted,
+                remarks,
+                statements,
+                restored,
+                journal,
+                other);
+    }
+
+    /// Returns whether all that was asked for comes back.
+    boolean isWhole() {
+        return omitted.isEmpty() && findings.whole();
+    }
+
+    /// Something that will not be restored.
+    record Omitted(String subject, Phrase why) {
+        Phrase sentence() {
+            return Phrase.of("restore.omitted.why", subject, why);
+        }
+    }
+
+    @Override
+    public String key() {
+        return "restore.plan.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(
+                String.join(", ", findings.backups()),
+                backup.manifest().orElseThrow().cluster().name(),
+                new Phrase.FullMoment(backup.startedAt()),
+                restored.size(),
+                target);
+    }
+
+    @Override
+    public String effectHead() {
+        return "restore.plan.details";
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return true;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return false;
+    }
+
+    @Override
+    public boolean goesOnAfterFailure(Step failed) {
+        return !essential.contains(failed);
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return remarks.stream().filter(TargetCheck::isObstacle).toList();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var left =
+                omitted.isEmpty() || steps.isEmpty()
+                        ? Stream.<Remark>empty()
+                        : Stream.of(Remark.caution("restore.omitted.planned", omittedNames()));
+        return Stream.concat(
+                        Stream.concat(left, findings.cautions().stream()),
+                        remarks.stream()
+                                .filter(one -> !TargetCheck.isObstacle(one))
+                                .sorted(Comparator.comparing(one -> one.tone() == Tone.NEUTRAL)))
+                .toList();
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return statements.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Phrase.Joined(" ", statements));
+    }
+
+    @Override
+    public List<PlanSheet.Row> rows(Messages messages) {
+        return Stream.concat(
+                        StepPlan.super.rows(messages).stream(),
+                        omitted.stream()
+                                .map(one ->
+                                        new PlanSheet.Row(
+                                                one,
+                                                one.subject(),
+                                                messages.text("restore.step.omit"),
+                                                "",
+                                                messages.text(one.why()),
+                                                "",
+                                                Tone.CAUTION)))
+                .toList();
+    }
+
+    @Override
+    public Phrase failure(Step step) {
+        return Phrase.of("restore.plan.failed", step.subject(), step.action());
+    }
+
+    @Override
+    public Optional<Remark> leftBehind(Set<Step> done) {
+        var open =
+                steps.stream()
+                        .filter(one ->
+                                one.task() instanceof DefinitionTask.Constrain
+                                        && !done.contains(one))
+                        .map(Step::subject)
+                        .toList();
+        return Optional.of(
+                new Remark(
+                        Tone.CAUTION,
+                        Phrase.of(
+                                findings.backups().size() > 1
+                                        ? "restore.plan.restOfSeveral"
+                                        : "restore.plan.rest",
+                                done.size(),
+                                steps.size(),
+                                backup.id()),
+                        open.isEmpty()
+                                ? Phrase.verbatim("")
+                                : Phrase.of(
+                                        "restore.plan.unconstrained", RestoreDraft.some(open))));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        Outcome outcome;
+        try (var _ = backup.hold()) {
+            outcome = StepPlan.super.run(permit, progress);
+        }
+        if (outcome.isDone()) {
+            restored.forEach(journal::forget);
+        }
+        var told = new ArrayList<>(outcome.remarks());
+        if (!omitted.isEmpty()) {
+            told.add(
+                    outcome.isDone() ? 0 : told.size(),
+                    Remark.caution("restore.omitted.result", omittedNames()));
+        }
+        if (outcome.isDone()) {
+            told.addAll(findings.whole() ? told.size() : 0, findings.cautions());
+        }
+        return new Outcome(outcome.isDone() && isWhole(), told, outcome.states(), Optional.empty());
+    }
+
+    private Phrase omittedNames() {
+        return RestoreDraft.some(omitted.stream().map(Omitted::subject).distinct().toList());
+    }
+}

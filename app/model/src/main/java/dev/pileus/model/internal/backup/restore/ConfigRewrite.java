@@ -1,0 +1,146 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.store.ClusterDefinitions;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The changes that the keys and devices of an instance, snapshot or profile need on a target.
+///
+/// @param pools the new names by the old ones, as in `networks`
+/// @param volumes the new names of attached volumes, by the old `POOL/NAME`; an empty name turns
+///   the device off
+/// @param added devices that an instance gets unless it has one of that name
+/// @param identity a new UUID, with which the generated MAC addresses are dropped; empty to keep
+///   both
+public record ConfigRewrite(
+        KeyTranslation keys,
+        Map<String, String> pools,
+        Map<String, String> networks,
+        Map<String, String> volumes,
+        Map<String, Map<String, String>> added,
+        String identity) {
+    public static final ConfigRewrite NONE =
+            new ConfigRewrite(KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), Map.of(), "");
+
+    static final String UUID_KEY = "volatile.uuid";
+
+    /// The prefix of the keys that mark an instance while a backup runs. They never come back.
+    static final String BACKUP_MARKS = "user.pileus.pause.";
+
+    public ConfigRewrite {
+        pools = changes(pools);
+        networks = changes(networks);
+        volumes = Map.copyOf(volumes);
+        added = Map.copyOf(added);
+    }
+
+    private static Map<String, String> changes(Map<String, String> names) {
+        return names.entrySet().stream()
+                .filter(one -> !one.getKey().equals(one.getValue()))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    public ConfigRewrite withKeys(KeyTranslation other) {
+        return new ConfigRewrite(other, pools, networks, volumes, added, identity);
+    }
+
+    public ConfigRewrite withPools(Map<String, String> other) {
+        return new ConfigRewrite(keys, other, networks, volumes, added, identity);
+    }
+
+    public ConfigRewrite withNetworks(Map<String, String> other) {
+        return new ConfigRewrite(keys, pools, other, volumes, added, identity);
+    }
+
+    public ConfigRewrite withIdentity(String uuid) {
+        return new ConfigRewrite(keys, pools, networks, volumes, added, uuid);
+    }
+
+    ConfigRewrite withVolumes(Map<String, String> other) {
+        return new ConfigRewrite(keys, pools, networks, other, added, identity);
+    }
+
+    /// Adds the mapped devices that an instance had from its profiles, where the target's profiles
+    /// would ignore the mapping or leave a volume unattached.
+    ConfigRewrite overridingProfiles(
+            Instance source, ImportTarget target, ClusterDefinitions definitions) {
+        var expected = ExpandedInstance.of(source, target, this, definitions).devices();
+        var overrides = new TreeMap<String, Map<String, String>>();
+        source.expandedDevices()
+                .forEach((name, original) -> {
+                    var wanted = new DeviceReferences(device(original));
+                    var given = new DeviceReferences(expected.getOrDefault(name, Map.of()));
+                    boolean follows =
+                            given.network().equals(wanted.network())
+                                    && given.pool().equals(wanted.pool());
+                    boolean mapped = !wanted.isRoot() && !wanted.keys().equals(original);
+                    if ((mapped && !follows) || lacksVolume(expected, name, wanted)) {
+                        overrides.put(name, wanted.keys());
+                    }
+                });
+        return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity);
+    }
+
+    /// Returns whether no device attaches the volume of a disk, and no other device has its path.
+    private static boolean lacksVolume(
+            Map<String, Map<String, String>> devices, String name, DeviceReferences disk) {
+        var others = new TreeMap<>(devices);
+        others.remove(name);
+        return disk.needsVolume()
+                && DeviceReferences.of(devices)
+                        .noneMatch(one ->
+                                one.pool().equals(disk.pool())
+                                        && one.get("source").equals(disk.get("source")))
+                && others.values().stream()
+                        .noneMatch(one -> disk.get("path").equals(one.get("path")));
+    }
+
+    String pool(String name) {
+        return pools.getOrDefault(name, name);
+    }
+
+    String network(String name) {
+        return networks.getOrDefault(name, name);
+    }
+
+    public Map<String, String> config(Map<String, String> config) {
+        var result = keys.apply("instance", config);
+        result.keySet().removeIf(key -> key.startsWith(BACKUP_MARKS));
+        if (!identity.isEmpty()) {
+            result.keySet()
+                    .removeIf(key ->
+                            key.matches(
+                                    "volatile\\.(.+\\.(hwaddr|host_name)|vsock_id|uuid\\.generation)"));
+            result.put(UUID_KEY, identity);
+        }
+        return result;
+    }
+
+    public Map<String, Map<String, String>> devices(Map<String, Map<String, String>> devices) {
+        var result = new TreeMap<>(devices);
+        result.replaceAll((_, device) -> device(device));
+        added.forEach(result::putIfAbsent);
+        return result;
+    }
+
+    Map<String, String> device(Map<String, String> original) {
+        var device = new DeviceReferences(original);
+        var result = new TreeMap<>(original);
+        result.computeIfPresent("pool", (_, name) -> pool(name));
+        if (!device.network().isEmpty()) {
+            result.put(
+                    original.containsKey("network") ? "network" : "parent",
+                    network(device.network()));
+        }
+        var volume = volumes.get(device.pool() + "/" + device.volume());
+        if ("".equals(volume)) {
+            return ArchiveRewrite.TURNED_OFF;
+        }
+        if (volume != null) {
+            result.put("source", volume + device.get("source").substring(device.volume().length()));
+        }
+        return result;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.Flags;
+import dev.pileus.model.copies.internal.DeviceFilters;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Remark;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Warns of disks outside the storage pools: host paths, RBD images and CephFS paths. No archive
+/// holds their data, so an arriving instance may write into that of its original.
+final class ExternalDisks {
+
+    /// A source on one member, or on any if the member is empty.
+    private record Disk(String member, String source) {}
+
+    private final Map<Disk, InstanceKey> users = new HashMap<>();
+
+    /// Records an instance that the target has already.
+    void add(ExpandedInstance present) {
+        for (var device : disks(present).toList()) {
+            users.putIfAbsent(new Disk("", device.get("source")), present.key());
+            users.putIfAbsent(new Disk(present.member(), device.get("source")), present.key());
+        }
+    }
+
+    List<Remark> of(ExpandedInstance arriving) {
+        return disks(arriving).map(device -> caution(arriving, device)).toList();
+    }
+
+    private Remark caution(ExpandedInstance arriving, DeviceReferences device) {
+        var title = arriving.key().title();
+        var source = device.get("source");
+        boolean onHost = source.startsWith("/");
+        var user = users.get(new Disk(onHost ? arriving.member() : "", source));
+        if (user != null && !Flags.isOn(device.get("readonly"))) {
+            return Remark.caution("restore.check.sharedDisk", title, source, user.title());
+        }
+        return Remark.caution(
+                onHost ? "restore.check.hostPath" : "restore.check.cephDisk", title, source);
+    }
+
+    private static Stream<DeviceReferences> disks(ExpandedInstance instance) {
+        return DeviceReferences.of(instance.devices())
+                .filter(one -> one.pool().isEmpty() && DeviceFilters.isAttachedDisk(one.keys()));
+    }
+}

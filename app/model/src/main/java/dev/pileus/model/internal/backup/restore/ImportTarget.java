@@ -1,0 +1,37 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.Instance;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import java.util.Optional;
+
+/// Where an instance or custom volume is to be created.
+///
+/// @param member empty on a standalone server, for a volume in a shared pool, and for any member
+public record ImportTarget(String project, String name, String pool, String member) {
+    InstanceKey key() {
+        return new InstanceKey(project, name);
+    }
+
+    Entity.Volume volume() {
+        return new Entity.Volume(pool, project, name, member);
+    }
+
+    ImportTarget on(String other) {
+        return new ImportTarget(project, name, pool, other);
+    }
+
+    /// Returns the instance that has this name now; blocks.
+    Optional<Instance> findInstance(ServerApi server) {
+        try {
+            return Optional.of(server.instances().get(project, name).value());
+        } catch (ClientException failure) {
+            if (failure.isNotFound()) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+}

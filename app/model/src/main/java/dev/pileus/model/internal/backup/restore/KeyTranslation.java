@@ -1,0 +1,102 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.forms.internal.FormKey;
+import dev.pileus.model.forms.internal.KeyMetadata;
+import dev.pileus.model.settings.internal.KeyTemplates;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Remark;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Adapts configuration keys of one product to another, which refuses keys that it does not know.
+///
+/// @param known the target's keys by entity, such as `instance` or `network_bridge`. The keys of
+///   other entities are kept
+/// @param guestApi the target's word for the guest API; empty if nothing is translated
+public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
+    public static final KeyTranslation NONE = new KeyTranslation(Map.of(), "");
+
+    /// Matches keys that servers accept although their metadata may lack them.
+    private static final Pattern UNLISTED =
+            Pattern.compile("(user|image|environment|volume|limits\\.kernel)\\..+");
+
+    /// Matches the volatile keys that belong to the instance and its files rather than to its host.
+    private static final Pattern PORTABLE =
+            Pattern.compile(
+                    "volatile\\.(uuid|base_image|apply_template|cloud-init\\.instance-id|idmap\\.\\w+"
+                            + "|last_state\\.idmap|(?!.*last_state).+\\.(hwaddr|name|apply_quota))");
+
+    public KeyTranslation {
+        known = Map.copyOf(known);
+    }
+
+    /// Reads the keys that a target knows; blocks.
+    public static KeyTranslation read(ServerApi server, ClusterImage image) {
+        var metadata = KeyMetadata.read(server, image.capabilities());
+        var known = new HashMap<String, Set<String>>();
+        for (var entity : metadata.plain().configs().keySet()) {
+            known.put(
+                    entity.replace('-', '_'),
+                    metadata.keys(entity).stream().map(FormKey::name).collect(Collectors.toSet()));
+        }
+        return new KeyTranslation(known, image.capabilities().guestApiName());
+    }
+
+    /// Returns a mutable copy with the keys under the target's names, and without those that it
+    /// lacks.
+    Map<String, String> apply(String entity, Map<String, String> config) {
+        var result = new TreeMap<String, String>();
+        config.forEach(
+                (key, value) -> translate(entity, key).ifPresent(name -> result.put(name, value)));
+        return result;
+    }
+
+    /// Returns the sorted keys of the settings that [#apply] drops.
+    public List<String> dropped(String entity, Map<String, String> config) {
+        return config.keySet().stream()
+                .filter(key -> !key.startsWith("volatile.") && translate(entity, key).isEmpty())
+                .sorted()
+                .toList();
+    }
+
+    /// Warns of the settings that [#apply] drops.
+    Optional<Remark> losses(String subject, String entity, Map<String, String> config) {
+        var lost = dropped(entity, config);
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Remark.caution("restore.check.keys", subject, String.join(", ", lost)));
+    }
+
+    private Optional<String> translate(String entity, String key) {
+        if (guestApi.isEmpty() || UNLISTED.matcher(key).matches()) {
+            return Optional.of(key);
+        }
+        if (key.startsWith("volatile.")) {
+            return Optional.of(key).filter(PORTABLE.asMatchPredicate());
+        }
+        var name =
+                key.replaceFirst("^security\\.(devlxd|guestapi)", "security." + guestApi)
+                        .replace("syscalls.blacklist", "syscalls.deny")
+                        .replace("syscalls.whitelist", "syscalls.allow");
+        var keys = known.get(entity);
+        return Optional.of(name)
+                .filter(_ ->
+                        keys == null
+                                || keys.contains(name)
+                                || keys.stream().anyMatch(one -> fits(name, one)));
+    }
+
+    private static boolean fits(String name, String template) {
+        return template.endsWith(".*")
+                ? name.startsWith(template.substring(0, template.length() - 1))
+                : KeyTemplates.fits(name, template);
+    }
+}

@@ -1,0 +1,10 @@
+package dev.pileus.model.internal.backup.restore;
+
+/// The keys that give a project definitions of its own, instead of those of the default project.
+final class ProjectFeatures {
+    static final String PROFILES = "features.profiles";
+    static final String NETWORKS = "features.networks";
+    static final String VOLUMES = "features.storage.volumes";
+
+    private ProjectFeatures() {}
+}

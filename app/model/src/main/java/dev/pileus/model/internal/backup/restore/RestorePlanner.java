@@ -1,0 +1,288 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.api.StatusCode;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.run.BackupDefinitions;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Plans restores into one cluster, as it was when it was read. [#read] and [#request] block.
+public final class RestorePlanner {
+    private static final Set<Part> NEEDED =
+            EnumSet.of(
+                    Part.SERVER,
+                    Part.MEMBERS,
+                    Part.INSTANCES,
+                    Part.POOLS,
+                    Part.NETWORKS,
+                    Part.PROFILES,
+                    Part.PROJECTS);
+
+    private final BackupChoice choice;
+    private final StoredBackup backup;
+    private final BackupDefinitions saved;
+    private final TargetSurvey target;
+    private final String remote;
+    private final Function<String, MemberUpload> ways;
+
+    RestorePlanner(
+            BackupChoice choice,
+            BackupDefinitions saved,
+            TargetSurvey target,
+            String remote,
+            Function<String, MemberUpload> ways) {
+        this.choice = choice;
+        backup = choice.backup();
+        this.saved = saved;
+        this.target = target;
+        this.remote = remote;
+        this.ways = ways;
+    }
+
+    /// Works as [#read(BackupChoice, ServerApi, ClusterImage, Path, String)], for one backup.
+    public static RestorePlanner read(
+            StoredBackup backup,
+            ServerApi server,
+            ClusterImage image,
+            Path configuration,
+            String remote) {
+        return read(
+                BackupChoice.of(backup, InstantSource.system()),
+                server,
+                image,
+                configuration,
+                remote);
+    }
+
+    /// Reads the backup's definitions, and what the image lacks of the target.
+    ///
+    /// @param configuration the console's configuration directory
+    /// @param remote the target's name in the stock client; may be empty
+    /// @throws FailedException if the backup has no usable manifest, or the image is incomplete
+    public static RestorePlanner read(
+            BackupChoice choice,
+            ServerApi server,
+            ClusterImage image,
+            Path configuration,
+            String remote) {
+        var backup = choice.backup();
+        var manifest =
+                backup.manifest()
+                        .orElseThrow(() ->
+                                new FailedException(
+                                        backup.problems().stream()
+                                                .findFirst()
+                                                .orElse(Phrase.of("backup.partial"))));
+        NEEDED.stream()
+                .flatMap(part -> Doubt.about(image, part).stream())
+                .findFirst()
+                .ifPresent(doubt -> {
+                    throw new FailedException(DoubtTexts.of(doubt));
+                });
+        var saved = choice.source().definitions();
+        return new RestorePlanner(
+                choice,
+                saved,
+                TargetSurvey.read(
+                        server, image, manifest, saved, RestoreJournal.of(configuration, image)),
+                remote,
+                member -> MemberUpload.to(server, member));
+    }
+
+    /// Returns the pools, networks and members that a selection needs.
+    public List<MappingChoice> choices(RestoreSelection selection) {
+        return new MappingDefaults(scope(selection), target.image()).choices();
+    }
+
+    /// Returns a request whose plan is fixed. Its steps check again that each name is free.
+    public Plannable request(RestoreRequest request) {
+        return new Prepared(new Restoring(backup.id()), plan(request));
+    }
+
+    /// Returns whether the plan of a restore leaves out something that was asked for.
+    public static boolean leavesOut(PlannedChange plan) {
+        return plan instanceof BackupRestorePlan restore && !restore.isWhole();
+    }
+
+    /// Returns whether two plans of a restore would send the same requests.
+    public static boolean haveSameSteps(PlannedChange one, PlannedChange other) {
+        return one instanceof BackupRestorePlan first
+                && other instanceof BackupRestorePlan second
+                && first.steps().equals(second.steps());
+    }
+
+    private record Restoring(String name) implements Subject {}
+
+    private record Prepared(Subject subject, PlannedChange fixed) implements Plannable {
+        @Override
+        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+            return fixed;
+        }
+    }
+
+    BackupRestorePlan plan(RestoreRequest request) {
+        var draft = new RestoreDraft();
+        var scope = scope(request.selection());
+        var fidelity = new RestoreFidelity(choice.source(), target.image(), choice.time(), ways);
+        var fault = fault(request, scope);
+        if (fault.isPresent()) {
+            draft.add(fault.get());
+        } else {
+            var mapping =
+                    new MappingDefaults(scope, target.image()).complete(request.mapping(), draft);
+            var rewrite =
+                    ConfigRewrite.NONE
+                            .withKeys(target.keys())
+                            .withPools(mapping.pools())
+                            .withNetworks(mapping.networks());
+            var planned = addDefinitions(scope, mapping, rewrite, draft);
+            new ArchiveSteps(
+                            fidelity,
+                            scope,
+                            new RestoreRequest(
+                                    request.selection(),
+                                    mapping,
+                                    request.newName(),
+                                    request.starts()),
+                            target,
+                            planned,
+                            rewrite,
+                            draft)
+                    .addAll();
+            request.settings()
+                    .ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
+            addDoubts(scope, request.selection(), draft);
+            fidelity.notes().forEach(draft::add);
+        }
+        var image = target.image();
+        var hosts =
+                image.members().isEmpty()
+                        ? List.of(image.server().environment().serverName())
+                        : image.memberNames();
+        return draft.plan(
+                        backup,
+                        Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
+                        request.selection(),
+                        target.journal())
+                .with(fidelity.findings());
+    }
+
+    private RestoreScope scope(RestoreSelection selection) {
+        return new RestoreScope(choice.source().manifest(), saved, selection);
+    }
+
+    private Optional<Remark> fault(RestoreRequest request, RestoreScope scope) {
+        var selection = request.selection();
+        var found = scope.items().filter(selection::includes).map(BackupItem::label).toList();
+        if (found.isEmpty()
+                && (selection.isSingle()
+                        || scope.projects().isEmpty()
+                        || !(scope.isEverything()
+                                || scope.manifest()
+                                        .scope()
+                                        .includesProject(selection.project())))) {
+            return Optional.of(
+                    Remark.danger(
+                            "restore.selection.none",
+                            selection.isSingle() ? selection.name() : selection.project()));
+        }
+        if (selection.isSingle() && found.size() > 1) {
+            return Optional.of(
+                    Remark.danger("restore.selection.several", RestoreDraft.some(found)));
+        }
+        if (!request.newName().matches("|\\w[\\w.-]*")) {
+            return Optional.of(Remark.danger("restore.selection.name", request.newName()));
+        }
+        boolean importing =
+                target.image().operations().stream()
+                        .anyMatch(one ->
+                                one.statusCode() == StatusCode.RUNNING
+                                        && one.description().matches("Restoring .*backup"));
+        return Optional.of(Remark.danger("restore.importing"))
+                .filter(_ ->
+                        importing
+                                && target.earlier().values().stream().anyMatch(one -> !one.done()));
+    }
+
+    /// Returns the definitions that the target will have.
+    private ClusterDefinitions addDefinitions(
+            RestoreScope scope, RestoreMapping mapping, ConfigRewrite rewrite, RestoreDraft draft) {
+        var now = target.image().definitions();
+        var projects = new ProjectSteps(target, rewrite, draft);
+        var infrastructure =
+                new InfrastructureSteps(
+                        target,
+                        rewrite,
+                        mapping.members(),
+                        new StockCommands(target.image().server().product(), remote),
+                        draft);
+        projects.groups(scope.groups(), mapping.members());
+        var withProjects =
+                new ClusterDefinitions(
+                        now.pools(),
+                        now.networks(),
+                        List.of(),
+                        Map.of(),
+                        now.profiles(),
+                        projects.projects(scope.projects()));
+        new ResourceSteps(target, mapping, draft).add(scope.resources());
+        return new ClusterDefinitions(
+                infrastructure.pools(scope),
+                infrastructure.networks(scope, withProjects),
+                List.of(),
+                Map.of(),
+                projects.profiles(scope.profiles(), withProjects),
+                withProjects.projects());
+    }
+
+    private void addDoubts(RestoreScope scope, RestoreSelection selection, RestoreDraft draft) {
+        for (var omission : scope.omissions()) {
+            if (omission.reason().isFault()) {
+                draft.omit(
+                        omission.subject().isEmpty() ? backup.id() : omission.subject(),
+                        Phrase.of("restore.item.notSaved", omission.remark().headline()));
+            } else {
+                draft.add(omission.remark());
+            }
+        }
+        backup.problems().forEach(problem -> draft.add(new Remark(Tone.CAUTION, problem)));
+        var taken = scope.manifest().scope();
+        if (!selection.isSingle() && !selection.isWithin(taken)) {
+            draft.add(
+                    Remark.caution(
+                            "restore.note.narrow",
+                            RestoreDraft.some(
+                                    Stream.concat(taken.projects().stream(), taken.names().stream())
+                                            .toList())));
+        }
+        if (target.image().isRestricted()) {
+            draft.add(Remark.caution("restore.note.partialView"));
+        }
+        if (!target.keys().equals(KeyTranslation.NONE) && target.keys().known().isEmpty()) {
+            draft.add(Remark.caution("restore.note.keysUnknown"));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.pileus.model.internal.backup.retention;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Deletes and thins old backups, and never removes an archive that it has shown as staying.
+public record PrunePlan(Retention retention, List<RetentionDecision> shown)
+        implements PlannedChange {
+    public PrunePlan {
+        shown = List.copyOf(shown);
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        var rows =
+                shown.stream()
+                        .map(one ->
+                                new PlanSheet.Row(
+                                        one.name(),
+                                        one.name(),
+                                        messages.text(one.action()),
+                                        messages.moments().full(one.backup().startedAt()),
+                                        messages.text(one.scope()),
+                                        messages.text(one.why()),
+                                        one.removes() ? Tone.DANGER : Tone.OK))
+                        .toList();
+        return new PlanSheet(
+                messages.text("retention.title"),
+                messages.text(Phrase.of("retention.subtitle", retention.policy().words())),
+                List.of(),
+                List.of(
+                        messages.text("retention.backup"),
+                        messages.text("plan.action"),
+                        messages.text("retention.started"),
+                        messages.text("retention.scope"),
+                        messages.text("plan.why")),
+                rows,
+                "",
+                "",
+                Stream.concat(obstacles().stream(), RetentionDecision.lastCopies(shown).stream())
+                        .toList(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("retention.delete"), obstacles().isEmpty(), true, ""));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return shown.stream().noneMatch(RetentionDecision::removes)
+                ? List.of(
+                        Remark.neutral(shown.isEmpty() ? "retention.noneOwn" : "retention.nothing"))
+                : List.of();
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return true;
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("retention.title"));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var agreed =
+                shown.stream()
+                        .filter(RetentionDecision::removes)
+                        .collect(
+                                Collectors.toMap(
+                                        one -> one.backup().directory(),
+                                        RetentionDecision::remainingFiles));
+        Predicate<RetentionDecision> isAgreed =
+                one ->
+                        Optional.ofNullable(agreed.get(one.backup().directory()))
+                                .filter(one.remainingFiles()::containsAll)
+                                .isPresent();
+        try (var _ = retention.folder().lock()) {
+            var remarks =
+                    retention.delete(
+                            retention.decide(Retention.Listener.of(progress)).stream()
+                                    .filter(one -> !one.removes() || isAgreed.test(one))
+                                    .toList());
+            return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
+        } catch (FailedException e) {
+            return Outcome.failed(List.of(new Remark(Tone.DANGER, e.words())));
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.pileus.model.internal.backup.retention;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.BackupVerifier;
+import dev.pileus.model.internal.backup.run.DamageMark;
+import dev.pileus.model.internal.backup.run.ReaderLock;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.run.ThinnedDraft;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Applies a policy to the backups in a folder, to each cluster's apart. Methods block, and throw a
+/// [FailedException] with a text for the user.
+///
+/// @param cluster returns the key of a backup's cluster; empty to ignore the backup
+public record Retention(
+        BackupFolder folder,
+        RetentionPolicy policy,
+        Clock clock,
+        Function<StoredBackup, Optional<String>> cluster) {
+    /// Receives the progress of verifying an archive, and may throw to cancel.
+    public interface Listener {
+        void verifying(Phrase what, double share);
+
+        static Listener of(PlannedChange.Progress progress) {
+            return (what, share) -> {
+                if (progress.isStopped()) {
+                    throw new FailedException(Phrase.of("plan.stopped"));
+                }
+                progress.tell(what, share);
+            };
+        }
+    }
+
+    /// Decides on the assumption that all archives are good, and reads none.
+    ///
+    /// @param coming backups that will exist by then
+    public List<RetentionDecision> forecast(List<StoredBackup> coming) {
+        var stored = Files.isDirectory(folder.path()) ? read() : List.<StoredBackup>of();
+        return decide(Stream.concat(coming.stream(), stored.stream()).toList(), (_, _) -> true);
+    }
+
+    /// Decides after verifying the copies that would remain. Changes nothing.
+    public List<RetentionDecision> decide(Listener listener) {
+        return decide(
+                read(),
+                (backup, item) -> {
+                    var what = Phrase.of("retention.verifying", backup.id(), item.label());
+                    return BackupVerifier.verify(
+                                    backup,
+                                    item,
+                                    bytes ->
+                                            listener.verifying(what, (double) bytes / item.bytes()))
+                            .isEmpty();
+                });
+    }
+
+    private List<StoredBackup> read() {
+        return folder.stream().map(LastCopies::abridged).toList();
+    }
+
+    private List<RetentionDecision> decide(
+            List<StoredBackup> backups, BiPredicate<StoredBackup, BackupItem> isGood) {
+        var byCluster = new LinkedHashMap<String, List<StoredBackup>>();
+        backups.forEach(one ->
+                cluster.apply(one)
+                        .ifPresent(key ->
+                                byCluster.computeIfAbsent(key, _ -> new ArrayList<>()).add(one)));
+        return byCluster.values().stream()
+                .flatMap(
+                        own -> new RetentionSelection(own, policy, clock, isGood).decide().stream())
+                .toList();
+    }
+
+    /// Returns whether the remarks of [#delete] report neither damage nor a backup left undeleted.
+    public static boolean succeeded(List<Remark> remarks) {
+        return remarks.stream()
+                .noneMatch(one -> one.tone() == Tone.DANGER || one.tone() == Tone.CAUTION);
+    }
+
+    /// Carries out decisions. The caller has held the folder's lock since before [#decide].
+    ///
+    /// @return what was done; a remark of the tone `DANGER` for each backup found damaged
+    public List<Remark> delete(List<RetentionDecision> decisions) {
+        var remarks = new ArrayList<Remark>();
+        for (var one : decisions) {
+            if (one.damaged()) {
+                remarks.add(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("retention.damaged", one.name()),
+                                DamageMark.update(one.backup().directory(), true)
+                                        .orElse(Phrase.verbatim(""))));
+            }
+        }
+        try {
+            ThinnedDraft.discardAll(folder);
+            var doomed = decisions.stream().filter(one -> !one.isKept()).toList();
+            var drafts = drafts(decisions, remarks);
+            boolean retired =
+                    (doomed.isEmpty() && drafts.isEmpty())
+                            || ReaderLock.of(folder.path())
+                                    .withoutReaders(() -> retire(drafts, doomed));
+            remarks.add(
+                    retired
+                            ? new Remark(
+                                    Tone.OK,
+                                    Phrase.of(
+                                            "retention.done",
+                                            doomed.size(),
+                                            decisions.size() - doomed.size()),
+                                    RetentionDecision.deleted(decisions))
+                            : Remark.caution("retention.inUse"));
+            if (retired && !drafts.isEmpty()) {
+                remarks.add(Remark.neutral("retention.thinned", drafts.size()));
+            }
+            ThinnedDraft.discardAll(folder);
+            RetentionDecision.lastCopies(decisions).ifPresent(remarks::add);
+            BackupDeletion.sweep(folder.path())
+                    .forEach(left ->
+                            remarks.add(Remark.neutral("retention.foreign", left.toString())));
+        } catch (IOException e) {
+            remarks.add(
+                    Remark.danger(
+                            "retention.failed",
+                            folder.path().toString(),
+                            ArchiveTransfer.reason(e)));
+        }
+        return remarks;
+    }
+
+    /// Writes a draft of each backup that is to be thinned. One that fails stays whole, and does
+    /// not keep the others from freeing their space.
+    private static List<ThinnedDraft> drafts(
+            List<RetentionDecision> decisions, List<Remark> remarks) {
+        var drafts = new ArrayList<ThinnedDraft>();
+        for (var one : decisions.stream().filter(RetentionDecision::isThinned).toList()) {
+            try {
+                drafts.add(ThinnedDraft.write(one.backup(), one.remainingFiles()));
+            } catch (IOException e) {
+                remarks.add(
+                        Remark.danger(
+                                "retention.notThinned", one.name(), ArchiveTransfer.reason(e)));
+            }
+        }
+        return drafts;
+    }
+
+    private static void retire(List<ThinnedDraft> drafts, List<RetentionDecision> doomed)
+            throws IOException {
+        for (var draft : drafts) {
+            draft.publish();
+            BackupDeletion.retire(draft.original());
+        }
+        for (var one : doomed) {
+            BackupDeletion.retire(one.backup());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.pileus.model.internal.backup.retention;
+
+import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What retention does with one backup.
+///
+/// @param reasons why it is kept; empty if it is deleted
+/// @param remaining the archives that stay
+/// @param damaged whether this decision has found one of its archives damaged
+public record RetentionDecision(
+        StoredBackup backup, List<Phrase> reasons, List<BackupItem> remaining, boolean damaged) {
+    static final String LAST_COPY = "retention.lastCopy";
+
+    public RetentionDecision {
+        reasons = List.copyOf(reasons);
+        remaining = List.copyOf(remaining);
+    }
+
+    /// Lists the first few backups that are deleted.
+    public static Phrase deleted(List<RetentionDecision> all) {
+        return Phrase.firstOf(
+                all.stream().filter(one -> !one.isKept()).map(RetentionDecision::name).toList(),
+                5,
+                ", ");
+    }
+
+    /// Says how much room the backups take that only a last copy keeps, since they never expire.
+    static Optional<Remark> lastCopies(List<RetentionDecision> all) {
+        var sizes =
+                all.stream()
+                        .filter(one ->
+                                one.isKept()
+                                        && one.reasons.getFirst() instanceof Phrase.Keyed why
+                                        && why.key().equals(LAST_COPY))
+                        .mapToLong(one -> one.remaining.stream().mapToLong(BackupItem::bytes).sum())
+                        .summaryStatistics();
+        return sizes.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        Remark.neutral(
+                                "retention.lastCopies",
+                                sizes.getCount(),
+                                new Phrase.Bytes(sizes.getSum())));
+    }
+
+    public Phrase scope() {
+        return backup.manifest().map(one -> one.scope().words()).orElse(Phrase.verbatim(""));
+    }
+
+    public boolean isKept() {
+        return !reasons.isEmpty();
+    }
+
+    /// Returns whether only some of the backup's archives stay.
+    public boolean isThinned() {
+        return isKept() && remaining.size() < backup.items().size();
+    }
+
+    /// Returns whether any archive is deleted.
+    public boolean removes() {
+        return !isKept() || isThinned();
+    }
+
+    Set<String> remainingFiles() {
+        return remaining.stream().map(BackupItem::file).collect(Collectors.toSet());
+    }
+
+    public Phrase action() {
+        if (isThinned()) {
+            return Phrase.of("retention.thin");
+        }
+        return Phrase.of(isKept() ? "retention.keep" : "retention.delete");
+    }
+
+    public Phrase why() {
+        return new Phrase.Joined(", ", reasons);
+    }
+
+    /// Returns the backup's ID, with the suffix of an incomplete or thinned one.
+    public String name() {
+        return switch (backup.state()) {
+            case INCOMPLETE -> backup.id() + "-incomplete";
+            case THINNED -> String.valueOf(backup.directory().getFileName());
+            default -> backup.id();
+        };
+    }
+}

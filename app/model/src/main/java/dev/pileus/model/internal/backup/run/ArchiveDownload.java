@@ -1,0 +1,316 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.Operation;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.Sha256;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
+import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.internal.exports.DownloadReader;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.security.DigestOutputStream;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Exports one instance or volume into a draft. The archive is written, hashed and tested for its
+/// proper end in one pass. Thread-safe.
+record ArchiveDownload(
+        ServerApi api,
+        BackupSurvey survey,
+        BackupSettings settings,
+        BackupDraft draft,
+        StagedExports staged,
+        SurveyReads reads) {
+    private static final int ATTEMPTS = 3;
+
+    /// How long a server may take to end an export whose stream has ended.
+    private static final Duration WIND_UP = Duration.ofSeconds(10);
+
+    /// The most that is read of a stream's needless end. Beyond it the export is broken off, which
+    /// the server reports as a failed operation.
+    private static final int DRAINED = 256 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveDownload.class);
+
+    /// Blocks until the archive is on the disk, or leaves no file. Tries again if the server breaks
+    /// the export off, or if the snapshots change under it.
+    ///
+    /// @param snapshot the temporary one that replaces the live files; may be empty
+    /// @param marked whether the instance may carry the mark of a pause
+    /// @param progress receives the bytes downloaded so far
+    /// @throws ClientException if a request fails
+    /// @throws FailedException if every attempt fails, the archive cannot be written, or its source
+    ///   is gone
+    BackupItem export(
+            BackupCandidate one,
+            String snapshot,
+            LostAttributes lost,
+            boolean marked,
+            LongConsumer progress) {
+        boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
+        for (int failures = 0; ; ) {
+            var before = snapshots(one);
+            rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
+            try {
+                return new Attempt(this, one, snapshot, lost, rewrites, before, progress).run();
+            } catch (BrokenExport broken) {
+                // Without the search for attributes, a last attempt needs no live file.
+                if (++failures >= ATTEMPTS && !lost.abandon()) {
+                    throw new FailedException(broken.reason);
+                }
+                LOG.info("Exporting {} again: {}", one.label(), broken.reason);
+                // A rewritten archive is not affected by further snapshots.
+                rewrites |= broken.byNewSnapshot;
+            } catch (AttributesFound _) {
+                LOG.debug("Exporting {} again, with the attributes of its live files", one.label());
+            }
+        }
+    }
+
+    /// Returns whether a server had no room for an archive.
+    static boolean isOutOfSpace(RuntimeException failed) {
+        return failed instanceof ClientException client
+                && client.failure() instanceof Failure.OperationFailed(var error)
+                && error.contains("no space left");
+    }
+
+    private List<String> snapshots(BackupCandidate one) {
+        if (one.isIso()) {
+            return List.of();
+        }
+        var volume = one.volume();
+        return volume != null
+                ? api.volumes().snapshots(one.pool(), volume)
+                : api.instances().snapshots(one.project(), one.name()).stream()
+                        .map(InstanceSnapshot::name)
+                        .toList();
+    }
+
+    /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
+    /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
+    private boolean hasVanished(BackupCandidate one) {
+        var source = one.source();
+        var records = api.collections().at(source.member());
+        try {
+            if (one.volume() != null) {
+                var volume = records.get(source.path(), one.project(), StorageVolume.class).value();
+                return !DataIdentity.of(one.pool(), volume)
+                        .origin()
+                        .equals(one.identity().origin());
+            }
+            var now =
+                    BackupCandidate.of(
+                            records.get(source.path(), one.project(), Instance.class).value());
+            return !now.identity().equals(one.identity())
+                    || !now.member().equals(one.member())
+                    || !now.pool().equals(one.pool());
+        } catch (ClientException failed) {
+            if (failed.isNotFound()) {
+                return true;
+            }
+            throw failed;
+        }
+    }
+
+    /// Waits for the end of a direct export, and returns its error, which only its operation tells.
+    private Optional<String> serverError(BackupCandidate one) {
+        var url = "/1.0/" + String.join("/", one.source().path());
+        var urls = List.of(url, url + "?project=" + one.project());
+        return SurveyReads.optional(api.operations()::list).orElse(List.of()).stream()
+                .filter(operation ->
+                        operation.description().matches("(?i).*back(ing )?up.*")
+                                && !Collections.disjoint(operation.entityUrls(), urls))
+                .max(Comparator.comparing(Operation::createdAt))
+                .flatMap(last -> SurveyReads.optional(() -> api.operations().await(last, WIND_UP)))
+                .map(end -> end instanceof OperationOutcome.Failed(var _, var text) ? text : null);
+    }
+
+    /// A failure that another attempt may not have.
+    private static final class BrokenExport extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Phrase reason;
+        private final boolean byNewSnapshot;
+
+        BrokenExport(Phrase reason, boolean byNewSnapshot) {
+            this.reason = reason;
+            this.byNewSnapshot = byNewSnapshot;
+        }
+
+        static BrokenExport byServer(String error) {
+            boolean changed = error.contains("missed writing") || error.contains("no such file");
+            return new BrokenExport(
+                    Phrase.of(changed ? "backup.broken.changed" : "backup.broken", error), false);
+        }
+    }
+
+    /// Discards an archive whose snapshot has turned out to lack attributes.
+    private static final class AttributesFound extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /// One request for an archive.
+    ///
+    /// @param before the snapshots at its start
+    private record Attempt(
+            ArchiveDownload owner,
+            BackupCandidate one,
+            String snapshot,
+            LostAttributes lost,
+            boolean rewrites,
+            List<String> before,
+            LongConsumer progress) {
+
+        BackupItem run() {
+            var staged = owner.staged;
+            var sent = sent();
+            DownloadReader<BackupItem> reader = this::save;
+            try {
+                if (owner.survey.streams(sent)) {
+                    var item = owner.api.backups().stream(one.source(), sent.algorithm(), reader);
+                    if (!snapshot.isEmpty()) {
+                        // Lets the server finish before the snapshot is deleted.
+                        owner.serverError(one);
+                    }
+                    return item;
+                }
+                var name = staged.add(one.source());
+                try {
+                    return owner.api
+                            .backups()
+                            .storeAndRead(one.source(), name, sent.algorithm(), reader);
+                } finally {
+                    staged.clear(name);
+                }
+            } catch (ClientException failed) {
+                throw switch (failed.failure()) {
+                    case Failure.OperationFailed _ when isOutOfSpace(failed) -> failed;
+                    case Failure.OperationFailed(var error) -> BrokenExport.byServer(error);
+                    case Failure.ConnectionLost _ -> brokenOff(ErrorTexts.of(failed));
+                    default -> failed;
+                };
+            } catch (SnapshotRewrite.UnreadableIndex unreadable) {
+                // Lets the server give up before the snapshot is deleted.
+                owner.serverError(one);
+                throw unreadable;
+            } catch (IOException e) {
+                throw staged.folder().unwritable(e);
+            } catch (UncheckedIOException e) {
+                throw staged.folder().unwritable(Objects.requireNonNull(e.getCause()));
+            }
+        }
+
+        /// Returns the format to ask the server for.
+        private ArchiveFormat sent() {
+            return rewrites ? ArchiveFormat.GZIP : one.format(owner.settings);
+        }
+
+        private BrokenExport brokenOff(Phrase otherwise) {
+            return owner.serverError(one)
+                    .map(BrokenExport::byServer)
+                    .orElseGet(() -> new BrokenExport(otherwise, false));
+        }
+
+        private BackupItem save(InputStream content, long length) throws IOException {
+            long free = BackupRoom.free(owner.draft.directory()).orElse(Long.MAX_VALUE);
+            if (length > free && !rewrites) {
+                throw new FailedException(
+                        Phrase.of(
+                                "exports.disk.full",
+                                owner.settings.folder().toString(),
+                                new Phrase.Bytes(length),
+                                new Phrase.Bytes(free)));
+            }
+            var wanted = one.format(owner.settings);
+            var format = rewrites ? LocalCompression.nearest(wanted) : wanted;
+            var name = owner.draft.fileFor(one, format);
+            var file = owner.draft.directory().resolve(name);
+            var digest = Sha256.newDigest();
+            try (var output = new DigestOutputStream(OwnerFiles.open(file), digest)) {
+                long unpacked = write(content, format, output);
+                requireUnchanged();
+                if (lost.finish()) {
+                    throw new AttributesFound();
+                }
+                OwnerFiles.sync(file);
+                var item =
+                        one.stored(
+                                name, Files.size(file), HexFormat.of().formatHex(digest.digest()));
+                return item.read(item.capture(), unpacked);
+            } catch (IOException | RuntimeException failed) {
+                Files.deleteIfExists(file);
+                throw failed;
+            }
+        }
+
+        private long write(InputStream content, ArchiveFormat format, OutputStream file) {
+            try {
+                if (!rewrites) {
+                    return ArchiveWriting.copy(content, format, file, progress);
+                }
+                long size =
+                        ArchiveWriting.rewrite(
+                                content,
+                                new SnapshotRewrite(snapshot, lost),
+                                format,
+                                file,
+                                progress);
+                if (owner.survey.streams(sent())) {
+                    drain(content);
+                }
+                return size;
+            } catch (IOException truncated) {
+                LOG.debug("Cannot read the export of {}", one.label(), truncated);
+                throw brokenOff(Phrase.of("backup.truncated"));
+            }
+        }
+
+        private static void drain(InputStream rest) {
+            try {
+                rest.skipNBytes(DRAINED);
+            } catch (IOException | ClientException ended) {
+                // The archive does not depend on the live files, or on how their export ends.
+            }
+        }
+
+        /// A deleted snapshot may lack files in the archive. A new one gets into `backup.yaml` but
+        /// not into the index, which makes an import fail.
+        private void requireUnchanged() {
+            var path = String.join("/", one.source().path());
+            if (owner.reads.get(path, () -> owner.hasVanished(one)).orElse(false)) {
+                throw new FailedException(Phrase.of("backup.vanished"));
+            }
+            var after = owner.snapshots(one);
+            boolean deleted =
+                    before.stream()
+                            .filter(name ->
+                                    name.equals(snapshot)
+                                            || !StagedExports.isTemporarySnapshot(name))
+                            .anyMatch(Predicate.not(after::contains));
+            boolean gained = !rewrites && one.volume() == null && !before.containsAll(after);
+            if (deleted || gained) {
+                throw new BrokenExport(Phrase.of("backup.broken.snapshots"), gained);
+            }
+        }
+    }
+}

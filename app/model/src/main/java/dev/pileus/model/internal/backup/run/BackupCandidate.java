@@ -1,0 +1,92 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.run.BackupItem.Kind;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An instance or custom volume that is to be exported. The components are those of its
+/// [BackupItem].
+record BackupCandidate(
+        String project,
+        String name,
+        String pool,
+        String member,
+        boolean running,
+        @Nullable Instance instance,
+        @Nullable StorageVolume volume) {
+
+    static BackupCandidate of(Instance instance) {
+        var pool =
+                disks(instance)
+                        .filter(disk -> "/".equals(disk.get("path")))
+                        .map(disk -> disk.getOrDefault("pool", ""))
+                        .findFirst()
+                        .orElse("");
+        var member = instance.location().equals("none") ? "" : instance.location();
+        return new BackupCandidate(
+                instance.project(), instance.name(), pool, member, instance.isUp(), instance, null);
+    }
+
+    static BackupCandidate of(String project, String pool, StorageVolume volume) {
+        return new BackupCandidate(
+                project, volume.name(), pool, volume.location(), false, null, volume);
+    }
+
+    static Stream<Map<String, String>> disks(Instance instance) {
+        return instance.expandedDevices().values().stream()
+                .filter(device -> "disk".equals(device.get("type")));
+    }
+
+    BackupCandidate asRunning() {
+        return new BackupCandidate(project, name, pool, member, true, instance, volume);
+    }
+
+    Kind kind() {
+        return volume == null ? Kind.INSTANCE : Kind.VOLUME;
+    }
+
+    String label() {
+        return BackupItem.label(kind(), project, pool, name, member);
+    }
+
+    String uuid() {
+        var config = volume == null ? Objects.requireNonNull(instance).config() : volume.config();
+        return config.getOrDefault("volatile.uuid", "");
+    }
+
+    DataIdentity identity() {
+        return stored("archive", 0, "").identity();
+    }
+
+    /// Returns whether an instance is listed without its devices, since its member has not
+    /// answered.
+    boolean isBare() {
+        return pool.isEmpty();
+    }
+
+    boolean isIso() {
+        return volume != null && volume.contentType().equals(StorageVolume.ISO);
+    }
+
+    ArchiveFormat format(BackupSettings settings) {
+        return isIso() ? ArchiveFormat.ISO : settings.format();
+    }
+
+    ExportSource source() {
+        return volume == null
+                ? ExportSource.instance(project, name)
+                : new ExportSource(project, pool, member, name);
+    }
+
+    BackupItem stored(String file, long bytes, String sha256) {
+        return new BackupItem(
+                kind(), project, name, pool, member, uuid(), file, bytes, sha256, running, instance,
+                volume);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.pileus.model.internal.backup.run;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The content of `manifest.json`: what a backup holds, and what it lacks.
+///
+/// @param version of the format
+public record BackupManifest(
+        int version,
+        Instant startedAt,
+        Instant finishedAt,
+        Source cluster,
+        BackupScope scope,
+        List<BackupItem> items,
+        List<BackupOmission> omissions,
+        List<BackupAttachment> attachments) {
+    public static final int VERSION = 1;
+    public static final String FILE = "manifest.json";
+
+    public BackupManifest {
+        Objects.requireNonNull(startedAt, "started_at");
+        Objects.requireNonNull(finishedAt, "finished_at");
+        Objects.requireNonNull(cluster, "cluster");
+        Objects.requireNonNull(scope, "scope");
+        items = List.copyOf(items);
+        omissions = List.copyOf(omissions);
+        attachments = List.copyOf(Objects.requireNonNullElse(attachments, List.of()));
+    }
+
+    /// Creates the manifest of a backup without attachments.
+    public BackupManifest(
+            int version,
+            Instant startedAt,
+            Instant finishedAt,
+            Source cluster,
+            BackupScope scope,
+            List<BackupItem> items,
+            List<BackupOmission> omissions) {
+        this(version, startedAt, finishedAt, cluster, scope, items, omissions, List.of());
+    }
+
+    /// The cluster of which a backup was taken.
+    ///
+    /// @param name the name of the connection
+    /// @param certificate the fingerprint of the cluster's certificate
+    /// @param product `incus`, `lxd` or `pileus`
+    /// @param members empty for a standalone server
+    public record Source(
+            String name, String certificate, String product, String version, List<String> members) {
+        public Source {
+            Stream.of(name, certificate, product, version).forEach(Objects::requireNonNull);
+            members = List.copyOf(members);
+        }
+    }
+
+    /// Returns whether the backup holds everything in its scope that a server can export.
+    public boolean isComplete() {
+        return omissions.stream().noneMatch(one -> one.reason().isFault());
+    }
+
+    /// Returns whether an archive's source was moved or deleted during the run, which may have
+    /// removed files before the export ended.
+    public boolean mayLackFiles(BackupItem item) {
+        return Stream.of(BackupOmission.Reason.MOVED, BackupOmission.Reason.DELETED)
+                .anyMatch(
+                        reason -> omissions.contains(new BackupOmission(reason, item.label(), "")));
+    }
+
+    /// Returns the names of the files that the run has written, ending with the manifest.
+    public List<String> files() {
+        return Stream.of(
+                        items.stream().map(BackupItem::file),
+                        attachments.stream().map(BackupAttachment::file),
+                        Stream.of(BackupDefinitions.FILE, ChecksumFile.NAME, FILE))
+                .flatMap(names -> names)
+                .toList();
+    }
+
+    /// Returns the size of all archives and attachments.
+    public long bytes() {
+        return items.stream().mapToLong(BackupItem::bytes).sum()
+                + attachments.stream().mapToLong(BackupAttachment::bytes).sum();
+    }
+}

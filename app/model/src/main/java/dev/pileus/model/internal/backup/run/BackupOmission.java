@@ -1,0 +1,98 @@
+package dev.pileus.model.internal.backup.run;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Something that is not in a backup.
+///
+/// @param subject a [BackupItem#label], a member, or the API path of a list; may be empty
+/// @param detail such as the server's error, in English; may be empty
+public record BackupOmission(Reason reason, String subject, String detail) {
+    private static final int NAMED = 10;
+
+    public BackupOmission {
+        Stream.of(reason, subject, detail).forEach(Objects::requireNonNull);
+    }
+
+    /// Why something is missing.
+    public enum Reason {
+        UNREACHABLE(true),
+        PARTIAL_VIEW(true),
+        UNREAD(true),
+        FAILED(true),
+        CANCELLED(true),
+        UNMATCHED(true),
+        MOVED(true),
+        SETTINGS_HIDDEN(false),
+        THINNED(true),
+        APPEARED(false),
+        DELETED(false),
+        SHARED_VOLUME(false),
+        HOST_DISK(false),
+        BUCKET(false),
+        ISO(false),
+        SERVER_VOLUME(false);
+
+        private final boolean fault;
+
+        Reason(boolean fault) {
+            this.fault = fault;
+        }
+
+        /// Returns whether it makes a backup incomplete. The others name what no backup holds, or
+        /// what was created or deleted during the run.
+        public boolean isFault() {
+            return fault;
+        }
+
+        private String key() {
+            return (this == SETTINGS_HIDDEN ? "backupsettings." : "backup.omission.") + id();
+        }
+
+        @JsonValue
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Remark remark() {
+        return remark(List.of(this));
+    }
+
+    /// Returns one remark for each reason, the faults first.
+    public static List<Remark> remarks(List<BackupOmission> omissions) {
+        return omissions.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                BackupOmission::reason, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(BackupOmission::remark)
+                .toList();
+    }
+
+    private static Remark remark(List<BackupOmission> alike) {
+        var reason = alike.getFirst().reason();
+        var subjects = alike.stream().map(BackupOmission::subject).distinct().toList();
+        var details =
+                alike.stream()
+                        .filter(one -> !one.detail().isEmpty())
+                        .map(one ->
+                                subjects.size() == 1
+                                        ? one.detail()
+                                        : one.subject() + ": " + one.detail())
+                        .toList();
+        return new Remark(
+                reason.isFault() ? Tone.DANGER : Tone.CAUTION,
+                Phrase.of(reason.key(), Phrase.firstOf(subjects, NAMED, ", ")),
+                Phrase.firstOf(details, NAMED, "\n"));
+    }
+}

@@ -1,0 +1,325 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionNames;
+import dev.pileus.model.internal.backup.pause.Interruptions;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Takes a backup of a cluster into a local folder. Unlike other plans it is prepared from requests
+/// of its own, since it must know of every list that could not be read.
+public final class BackupPlan implements PlannedChange {
+    /// The age from which a plan reads the cluster again before it runs.
+    private static final Duration STALE = Duration.ofSeconds(3);
+
+    /// Allows for lists that wait for a dead member.
+    private static final Timeouts PATIENT = Timeouts.DEFAULT.patient(Duration.ofMinutes(1));
+
+    private final ClusterConnection connection;
+    private final BackupPreview preview;
+    private final Instant preparedAt;
+    private final InstantSource time;
+    private final Completion completion;
+
+    /// Continues a run, for example with retention.
+    public interface Completion {
+        /// Receives the new backup, complete or not, while the folder is still locked.
+        ///
+        /// @return remarks for the outcome; one of the tone `DANGER` makes it a failure
+        default List<Remark> stored(StoredBackup backup) {
+            return List.of();
+        }
+
+        /// Receives the reason why a run has stored nothing.
+        default void failed(Phrase reason) {}
+    }
+
+    private BackupPlan(
+            ClusterConnection connection,
+            BackupPreview preview,
+            Instant preparedAt,
+            InstantSource time,
+            Completion completion) {
+        this.connection = connection;
+        this.preview = preview;
+        this.preparedAt = preparedAt;
+        this.time = time;
+        this.completion = completion;
+    }
+
+    /// Reads the cluster and the folder, and changes neither; blocks.
+    ///
+    /// @throws ClientException if the server, its members or its projects cannot be read
+    public static BackupPlan prepare(
+            ClusterConnection connection, BackupSettings settings, InstantSource time) {
+        var api = connection.api().within(PATIENT);
+        var survey = BackupSurvey.read(api, settings.scope());
+        var layout = Layout.read(api, survey, settings);
+        var room = layout.room();
+        var obstacles =
+                Stream.concat(
+                                folderFault(settings.folder()).or(room::obstacle).stream(),
+                                survey.obstacles().stream())
+                        .toList();
+        var shortages = new ArrayList<Remark>();
+        for (var pool : survey.inventory().pools()) {
+            if (pool.driver().equals("dir")) {
+                for (var member : survey.reachable().keySet()) {
+                    room.inPool(api, member, pool.name(), layout.capture().groups())
+                            .ifPresent(shortages::add);
+                }
+            }
+        }
+        var preview =
+                new BackupPreview(
+                        ConnectionNames.obvious(connection),
+                        settings,
+                        survey,
+                        layout.capture(),
+                        room,
+                        shortages,
+                        obstacles);
+        return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
+    }
+
+    /// How the archives are read, and the room for them.
+    private record Layout(CapturePlan capture, BackupRoom room) {
+        /// Does without a snapshot of the default where only that keeps an export from fitting.
+        static Layout read(ServerApi api, BackupSurvey survey, BackupSettings settings) {
+            var wanted = read(api, survey, settings, Set.of());
+            var cramped = wanted.room.cramped();
+            return cramped.isEmpty() ? wanted : read(api, survey, settings, cramped);
+        }
+
+        private static Layout read(
+                ServerApi api, BackupSurvey survey, BackupSettings settings, Set<String> cramped) {
+            var capture =
+                    new CapturePlan(
+                            survey.inventory(),
+                            survey.candidates(),
+                            settings.consistency(),
+                            cramped,
+                            survey.obscured());
+            return new Layout(capture, BackupRoom.read(api, survey, capture, settings));
+        }
+    }
+
+    /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
+    private static Optional<Remark> folderFault(Path folder) {
+        var existing =
+                Files.exists(folder, LinkOption.NOFOLLOW_LINKS)
+                        ? folder
+                        : folder.resolveSibling("");
+        if (!Files.isDirectory(existing)) {
+            return Optional.of(
+                    Remark.danger(
+                            Files.exists(existing) ? "backup.folder.file" : "backup.file.missing",
+                            existing.toString()));
+        }
+        return Files.isWritable(existing)
+                ? Optional.empty()
+                : Optional.of(
+                        Remark.danger(
+                                "backup.folder.unwritable",
+                                existing.toString(),
+                                Phrase.of("exports.file.denied")));
+    }
+
+    /// Returns this plan with another continuation.
+    public BackupPlan then(Completion next) {
+        return new BackupPlan(connection, preview, preparedAt, time, next);
+    }
+
+    public BackupSettings settings() {
+        return preview.settings();
+    }
+
+    /// Returns the cluster as the manifest will name it.
+    public BackupManifest.Source cluster() {
+        return preview.survey().source(preview.cluster());
+    }
+
+    /// Returns the backup that the run is expected to store, without sizes and checksums.
+    public StoredBackup expected() {
+        var id = BackupFolder.ID.format(preparedAt);
+        var manifest =
+                new BackupManifest(
+                        BackupManifest.VERSION,
+                        preparedAt,
+                        preparedAt,
+                        cluster(),
+                        settings().scope(),
+                        preview.capture().expected(),
+                        preview.survey().omissions());
+        return new StoredBackup(
+                id,
+                settings().folder().resolve(id + BackupFolder.PARTIAL),
+                isIncomplete() ? StoredBackup.State.INCOMPLETE : StoredBackup.State.COMPLETE,
+                Optional.of(manifest),
+                List.of());
+    }
+
+    /// Returns whether the backup is already known to become incomplete.
+    public boolean isIncomplete() {
+        return preview.isIncomplete();
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        return preview.sheet(messages);
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        return preview.verdicts();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return preview.cautions();
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return preview.obstacles();
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("backup.plan.activity", preview.cluster()));
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var api = permit.server().within(PATIENT);
+        try (var interruptions = new Interruptions(connection, api, time)) {
+            return run(api, interruptions, progress);
+        }
+    }
+
+    private Outcome run(ServerApi api, Interruptions interruptions, Progress progress) {
+        var folder = new BackupFolder(settings().folder());
+        // Comes first, so that no fault of the folder leaves an instance paused.
+        boolean resumed = interruptions.recover();
+        try {
+            refuse(folderFault(folder.path()).stream().toList());
+            OwnerFiles.createFolder(folder.path());
+            try (var _ = folder.lock()) {
+                return take(api, folder, interruptions, resumed, progress);
+            }
+        } catch (IOException e) {
+            return failed(folder.unwritable(e).words(), interruptions);
+        } catch (ClientException | FailedException e) {
+            return failed(ErrorTexts.of(e), interruptions);
+        }
+    }
+
+    private Outcome take(
+            ServerApi api,
+            BackupFolder folder,
+            Interruptions interruptions,
+            boolean resumed,
+            Progress progress)
+            throws IOException {
+        var started = time.instant();
+        progress.tell(Phrase.of("backup.preparing"), -1);
+        boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
+        var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
+        refuse(survey.obstacles());
+        var source = survey.source(preview.cluster());
+        var staged = new StagedExports(folder, api, source.certificate(), time);
+        staged.clearAll();
+        // Measures a shortage again, which the leftovers of a killed run may have caused.
+        var layout =
+                stale || !preview.room().refused().isEmpty()
+                        ? Layout.read(api, survey, settings())
+                        : new Layout(preview.capture(), preview.room());
+        var capture = layout.capture();
+        var room = layout.room();
+        refuse(room.obstacle().stream().toList());
+        try (var draft = BackupDraft.begin(folder, started)) {
+            // Claims the names in a fixed order, so that each run resolves collisions alike.
+            survey.candidates().forEach(one -> draft.fileFor(one, one.format(settings())));
+            var reads = new SurveyReads();
+            var definitions = new DefinitionReader(api, survey, reads).read();
+            var queue =
+                    new ExportQueue(
+                            new ArchiveDownload(api, survey, settings(), draft, staged, reads),
+                            capture,
+                            interruptions,
+                            room,
+                            progress);
+            var items = queue.run();
+            new ClusterExport(api, survey, draft, reads, progress).run();
+            var omissions = ConcurrentChanges.review(api, survey, reads);
+            int leftovers = staged.clearAll();
+            var manifest =
+                    new BackupManifest(
+                            BackupManifest.VERSION,
+                            started,
+                            time.instant(),
+                            source,
+                            settings().scope(),
+                            items,
+                            omissions,
+                            draft.attachments());
+            var backup = draft.publish(manifest, definitions);
+            var remarks = new ArrayList<>(backup.remarks());
+            remarks.addAll(capture.remarks());
+            remarks.addAll(interruptions.remarks());
+            if (leftovers > 0) {
+                remarks.add(Remark.caution("backup.leftovers", leftovers));
+            }
+            remarks.addAll(complete(backup));
+            boolean done = remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
+            return new Outcome(done, remarks, queue.states(), Optional.empty());
+        }
+    }
+
+    private List<Remark> complete(StoredBackup backup) {
+        try {
+            return completion.stored(backup);
+        } catch (FailedException e) {
+            return List.of(new Remark(Tone.DANGER, e.words()));
+        }
+    }
+
+    private static void refuse(List<Remark> obstacles) {
+        if (!obstacles.isEmpty()) {
+            throw new FailedException(obstacles.getFirst().sentences());
+        }
+    }
+
+    private Outcome failed(Phrase reason, Interruptions interruptions) {
+        completion.failed(reason);
+        return Outcome.failed(
+                Stream.concat(
+                                Stream.of(
+                                        new Remark(
+                                                Tone.DANGER, Phrase.of("backup.failed"), reason)),
+                                interruptions.remarks().stream())
+                        .toList());
+    }
+}

@@ -1,0 +1,83 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a [BackupPlan] shows before it runs.
+///
+/// @param cluster the name of the connection
+record BackupPreview(
+        String cluster,
+        BackupSettings settings,
+        BackupSurvey survey,
+        CapturePlan capture,
+        BackupRoom room,
+        List<Remark> poolShortages,
+        List<Remark> obstacles) {
+
+    boolean isIncomplete() {
+        return !room.refused().isEmpty()
+                || !capture.refused().isEmpty()
+                || !survey.blockingProjects().isEmpty()
+                || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
+    }
+
+    List<Remark> verdicts() {
+        var incomplete =
+                Stream.of(Remark.danger("backup.plan.incomplete"))
+                        .filter(_ -> isIncomplete() && obstacles.isEmpty());
+        return Stream.concat(incomplete, room.remarks().stream()).toList();
+    }
+
+    List<Remark> cautions() {
+        var cautions = new ArrayList<>(BackupOmission.remarks(survey.omissions()));
+        cautions.addAll(survey.settingsNotes());
+        survey.blockingProjects()
+                .forEach(project -> cautions.add(Remark.danger("backup.plan.blocked", project)));
+        cautions.addAll(poolShortages);
+        cautions.addAll(new CapturePreview(capture, room, settings).remarks());
+        return cautions;
+    }
+
+    PlanSheet sheet(Messages messages) {
+        return new PlanSheet(
+                messages.text("backup.plan.title", cluster),
+                messages.text("backup.plan.subtitle", settings.folder().toString()),
+                verdicts(),
+                List.of(
+                        messages.text("plan.subject"),
+                        messages.text("plan.action"),
+                        survey.members().isEmpty() ? "" : messages.text("backup.plan.member"),
+                        messages.text("backup.plan.size"),
+                        ""),
+                survey.candidates().stream().map(one -> row(one, messages)).toList(),
+                survey.candidates().isEmpty() ? messages.text("backup.plan.nothing") : "",
+                "",
+                Stream.concat(obstacles.stream(), cautions().stream()).distinct().toList(),
+                "",
+                new PlanSheet.Approval(
+                        messages.text("backup.plan.run"), obstacles.isEmpty(), false, ""));
+    }
+
+    private PlanSheet.Row row(BackupCandidate one, Messages messages) {
+        var size = room.sizes().get(one.label());
+        return new PlanSheet.Row(
+                one.label(),
+                one.label(),
+                messages.text(
+                        one.volume() == null ? "backup.plan.instance" : "backup.plan.volume",
+                        one.running() && !capture.refused().containsKey(one.label()) ? 1 : 0,
+                        messages.text(Capture.of(capture.method(one)).words())),
+                one.member(),
+                size == null
+                        ? messages.text("backup.plan.size.unknown")
+                        : messages.quantities().bytes(size),
+                "",
+                Tone.OK);
+    }
+}

@@ -1,0 +1,282 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// The expected sizes of a backup's archives, and the free space for them in the folder and on the
+/// members. What cannot be found out is absent, and is reported as unknown.
+///
+/// @param sizes in bytes, by label; all images count as one
+/// @param required the bytes without which the folder is refused
+/// @param staged by member, the labels of the archives that it stores before their download
+/// @param doubled the labels of those that it stores with a temporary snapshot
+/// @param previous by label, the newest archive in the folder
+/// @param memberFree by member, the space where it stores them
+record BackupRoom(
+        Map<String, Long> sizes,
+        int unsized,
+        long required,
+        OptionalLong folderFree,
+        Map<String, List<String>> staged,
+        Set<String> doubled,
+        Map<String, BackupItem> previous,
+        Map<String, StagingSpace> memberFree) {
+    private static final int NAMED = 5;
+
+    static BackupRoom read(
+            ServerApi api, BackupSurvey survey, CapturePlan capture, BackupSettings settings) {
+        var previous = previous(survey, settings);
+        var sizes = new HashMap<String, Long>();
+        previous.forEach((label, item) -> sizes.put(label, item.bytes()));
+        // The run first removes the draft of a killed one, which frees an unknown amount.
+        long required =
+                sizes.isEmpty() || !new BackupFolder(settings.folder()).partial().isEmpty()
+                        ? 0
+                        : sizes.values().stream().mapToLong(Long::longValue).sum()
+                                + survey.imageBytes();
+        var others =
+                survey.candidates().stream()
+                        .filter(one -> !sizes.containsKey(one.label()))
+                        .toList();
+        SurveyReads.byKey(others, one -> usage(api, one))
+                .forEach((one, size) -> sizes.put(one.label(), size));
+        var staged =
+                survey.candidates().stream()
+                        .filter(one ->
+                                !survey.streams(
+                                        capture.takesSnapshot(one)
+                                                ? ArchiveFormat.GZIP
+                                                : one.format(settings)))
+                        .collect(
+                                Collectors.groupingBy(
+                                        survey::exporter,
+                                        TreeMap::new,
+                                        Collectors.mapping(
+                                                BackupCandidate::label, Collectors.toList())));
+        var memberFree =
+                SurveyReads.byKey(
+                        staged.keySet(),
+                        member ->
+                                StagingSpace.read(
+                                        api, survey, survey.members().isEmpty() ? "" : member));
+        int unsized = survey.candidates().size() - sizes.size();
+        sizes.put("/1.0/images", survey.imageBytes());
+        return new BackupRoom(
+                sizes,
+                unsized,
+                required,
+                free(settings.folder()),
+                staged,
+                survey.candidates().stream()
+                        .filter(capture::takesSnapshot)
+                        .map(BackupCandidate::label)
+                        .collect(Collectors.toSet()),
+                previous,
+                memberFree);
+    }
+
+    /// Returns the free bytes of a folder, or else of its parent. Some shares report no capacity.
+    static OptionalLong free(Path folder) {
+        var existing = (Files.exists(folder) ? folder : folder.resolveSibling("")).toFile();
+        return existing.getTotalSpace() > 0
+                ? OptionalLong.of(existing.getUsableSpace())
+                : OptionalLong.empty();
+    }
+
+    /// Returns, by label, each candidate's newest archive of the same format.
+    private static Map<String, BackupItem> previous(BackupSurvey survey, BackupSettings settings) {
+        var items = new HashMap<String, BackupItem>();
+        if (!Files.isDirectory(settings.folder()) || !Files.isReadable(settings.folder())) {
+            return items;
+        }
+        var extensions = new HashMap<DataIdentity, String>();
+        survey.candidates()
+                .forEach(one -> extensions.put(one.identity(), one.format(settings).extension()));
+        var certificate = survey.server().environment().certificateFingerprint();
+        new BackupFolder(settings.folder())
+                .stream()
+                        .flatMap(one -> one.manifest().stream())
+                        .filter(one -> one.cluster().certificate().equals(certificate))
+                        .takeWhile(_ -> items.size() < extensions.size())
+                        .flatMap(one -> one.items().stream())
+                        .forEach(item -> {
+                            var extension = extensions.get(item.identity());
+                            if (extension != null && item.file().endsWith(extension)) {
+                                items.putIfAbsent(item.label(), item);
+                            }
+                        });
+        return items;
+    }
+
+    private static Optional<Long> usage(ServerApi api, BackupCandidate one) {
+        var source = one.source();
+        return SurveyReads.optional(() ->
+                        api.collections()
+                                .at(source.member())
+                                .get(source.path("state"), one.project(), JsonNode.class)
+                                .value())
+                .map(state ->
+                        state.at(one.volume() == null ? "/disk/root/usage" : "/usage/used")
+                                .asLong(0))
+                .filter(bytes -> bytes > 0);
+    }
+
+    /// Refuses a folder that cannot even hold the archives whose size is known from earlier
+    /// backups.
+    Optional<Remark> obstacle() {
+        return folderFree.stream()
+                .filter(free -> required > free)
+                .mapToObj(free ->
+                        Remark.danger(
+                                "backup.room.folder.full",
+                                new Phrase.Bytes(required),
+                                new Phrase.Bytes(free)))
+                .findFirst();
+    }
+
+    /// Returns, by label, why an export must not start: it would fill its member's disk.
+    Map<String, Phrase> refused() {
+        var refused = new TreeMap<String, Phrase>();
+        memberFree.forEach((member, space) -> {
+            for (var label : staged.getOrDefault(member, List.of())) {
+                if (!space.holds(size(label))) {
+                    refused.put(
+                            label,
+                            Phrase.of(
+                                    "backup.room.member.short",
+                                    member,
+                                    new Phrase.Bytes(size(label)),
+                                    new Phrase.Bytes(space.free())));
+                }
+            }
+        });
+        return refused;
+    }
+
+    /// Returns the labels of the exports that are [#refused] only because of their snapshot.
+    Set<String> cramped() {
+        var cramped = new HashSet<>(refused().keySet());
+        memberFree.forEach((member, space) ->
+                staged.getOrDefault(member, List.of()).stream()
+                        .filter(label -> !space.holds(sizes.getOrDefault(label, 0L)))
+                        .forEach(cramped::remove));
+        return cramped;
+    }
+
+    /// Returns how many exports a member has room for at once.
+    int exportsAtOnce(String member) {
+        var space = memberFree.get(member);
+        if (space == null) {
+            return ExportQueue.PER_MEMBER;
+        }
+        long largest =
+                staged.getOrDefault(member, List.of()).stream()
+                        .map(this::size)
+                        .filter(space::holds)
+                        .sorted(Comparator.reverseOrder())
+                        .limit(ExportQueue.PER_MEMBER)
+                        .mapToLong(Long::longValue)
+                        .sum();
+        return space.holds(largest) ? ExportQueue.PER_MEMBER : 1;
+    }
+
+    private long size(String label) {
+        return sizes.getOrDefault(label, 0L) * (doubled.contains(label) ? 2 : 1);
+    }
+
+    /// Returns the best guess at the size of the files; 0 if there is none.
+    long unpackedSize(String label) {
+        var last = previous.get(label);
+        return Math.max(sizes.getOrDefault(label, 0L), last == null ? 0 : last.unpackedBytes());
+    }
+
+    /// Warns if the snapshots in a member's `dir` pool, which are copies, would fill it. Counts the
+    /// largest groups that can be exported at once, as each deletes its snapshots; blocks.
+    Optional<Remark> inPool(ServerApi api, String member, String pool, List<CaptureGroup> groups) {
+        long need =
+                groups.stream()
+                        .map(one ->
+                                one.snapshotsIn(member, pool).mapToLong(this::unpackedSize).sum())
+                        .sorted(Comparator.reverseOrder())
+                        .limit(ExportQueue.PER_MEMBER)
+                        .reduce(0L, Long::sum);
+        var name = member.isEmpty() ? pool : pool + "@" + member;
+        var needed = new Phrase.Bytes(need);
+        return (need > 0 ? StagingSpace.poolFree(api, member, pool) : Optional.<Long>empty())
+                .filter(free -> need > free)
+                .map(Phrase.Bytes::new)
+                .map(free -> Remark.caution("backup.room.pool.short", name, needed, free));
+    }
+
+    /// Returns the verdicts on both sides, apart from the [#obstacle].
+    List<Remark> remarks() {
+        return Stream.concat(Stream.of(inFolder()).filter(_ -> obstacle().isEmpty()), onMembers())
+                .toList();
+    }
+
+    private Remark inFolder() {
+        if (folderFree.isEmpty()) {
+            return Remark.neutral("backup.room.folder.unknown");
+        }
+        var needed = new Phrase.Bytes(sizes.values().stream().mapToLong(Long::longValue).sum());
+        var free = new Phrase.Bytes(folderFree.getAsLong());
+        if (needed.amount() > free.amount()) {
+            return Remark.caution("backup.room.folder.short", needed, free);
+        }
+        return unsized > 0
+                ? Remark.neutral("backup.room.folder.unsized", unsized, free)
+                : Remark.neutral("backup.room.folder.fits", needed, free);
+    }
+
+    private Stream<Remark> onMembers() {
+        var remarks = new ArrayList<Remark>();
+        var refused = refused();
+        if (!refused.isEmpty()) {
+            remarks.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "backup.room.member.refused",
+                                    Phrase.firstOf(List.copyOf(refused.keySet()), NAMED, ", ")),
+                            refused.values().iterator().next()));
+        }
+        var unknown = new ArrayList<String>();
+        staged.forEach((member, labels) -> {
+            var space = memberFree.get(member);
+            if (!refused.keySet().containsAll(labels)
+                    && (space == null || space.inferred() || !sizes.keySet().containsAll(labels))) {
+                unknown.add(member);
+            }
+        });
+        if (!unknown.isEmpty()) {
+            remarks.add(
+                    Remark.neutral(
+                            "backup.room.member.unknown", Phrase.firstOf(unknown, NAMED, ", ")));
+        }
+        return remarks.isEmpty()
+                ? Stream.of(
+                        Remark.neutral(
+                                staged.isEmpty()
+                                        ? "backup.room.member.none"
+                                        : "backup.room.member.fits"))
+                : remarks.stream();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/// What to back up, and where to.
+///
+/// @param compression one of [#COMPRESSIONS]; empty for gzip
+public record BackupSettings(
+        Path folder, BackupScope scope, String compression, Consistency consistency) {
+    /// The compressions in which a truncated archive is recognized; the first is the default.
+    public static final List<String> COMPRESSIONS = List.of("gzip", "zstd", "xz", "none");
+
+    public BackupSettings {
+        folder = folder.toAbsolutePath();
+        compression = compression.isEmpty() ? COMPRESSIONS.getFirst() : compression;
+        if (!COMPRESSIONS.contains(compression)) {
+            throw new FailedException(
+                    Phrase.of(
+                            "backup.compression.unknown",
+                            compression,
+                            String.join(", ", COMPRESSIONS)));
+        }
+    }
+
+    public BackupSettings(Path folder, BackupScope scope, String compression) {
+        this(folder, scope, compression, Consistency.DEFAULT);
+    }
+
+    ArchiveFormat format() {
+        return ArchiveFormat.valueOf(compression.toUpperCase(Locale.ROOT));
+    }
+}

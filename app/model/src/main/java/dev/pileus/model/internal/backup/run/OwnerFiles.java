@@ -1,0 +1,84 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.base.internal.DurableFiles;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/// Creates files and folders for their owner alone. Never changes a mode afterwards, which many
+/// shares and removable disks refuse.
+public final class OwnerFiles {
+    private OwnerFiles() {}
+
+    /// Creates a folder, and any missing parents, durably. On Windows its files inherit its ACL.
+    static void createFolder(Path folder) throws IOException {
+        if (Files.isDirectory(folder)) {
+            return;
+        }
+        createFolder(DurableFiles.directory(folder));
+        Files.createDirectories(folder, mode(folder, "rwx------"));
+        var acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);
+        if (acl != null && Files.getFileStore(folder).supportsFileAttributeView("acl")) {
+            acl.setAcl(
+                    List.of(
+                            AclEntry.newBuilder()
+                                    .setType(AclEntryType.ALLOW)
+                                    .setPrincipal(acl.getOwner())
+                                    .setPermissions(AclEntryPermission.values())
+                                    .setFlags(
+                                            AclEntryFlag.FILE_INHERIT,
+                                            AclEntryFlag.DIRECTORY_INHERIT)
+                                    .build()));
+        }
+        DurableFiles.syncName(folder);
+    }
+
+    /// Creates or empties a file. Closing the stream does not sync it.
+    static FileOutputStream open(Path file) throws IOException {
+        createFolder(DurableFiles.directory(file));
+        Files.deleteIfExists(file);
+        return new FileOutputStream(Files.createFile(file, mode(file, "rw-------")).toFile());
+    }
+
+    /// Creates an empty file durably, unless it exists.
+    public static void touch(Path file) throws IOException {
+        try {
+            DurableFiles.syncName(Files.createFile(file, mode(file, "rw-------")));
+        } catch (FileAlreadyExistsException exists) {
+            // Leaves it as it is, since it may be locked.
+        }
+    }
+
+    /// Writes a text durably, but not atomically.
+    static void write(Path file, String text) throws IOException {
+        try (var output = open(file)) {
+            output.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        sync(file);
+    }
+
+    static void sync(Path file) throws IOException {
+        DurableFiles.sync(file);
+        DurableFiles.syncName(file);
+    }
+
+    private static FileAttribute<?>[] mode(Path path, String permissions) {
+        return DurableFiles.isPosix(path)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+}

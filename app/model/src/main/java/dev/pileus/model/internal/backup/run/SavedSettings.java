@@ -1,0 +1,118 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Image;
+import dev.pileus.api.Json;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+
+/// The content of `settings.json`: what a cluster has beside its instances, volumes and their
+/// definitions. It can hold secrets, and never prints them.
+///
+/// @param version of the format
+/// @param config the cluster-wide server keys
+/// @param memberConfig the server keys of each member; a standalone server has the name `""`
+/// @param members empty for a standalone server
+/// @param clients the trust store without the members' certificates
+/// @param images those without an update source, under the project that owns them
+public record SavedSettings(
+        int version,
+        Map<String, String> config,
+        Map<String, Map<String, String>> memberConfig,
+        List<ClusterMember> members,
+        List<Certificate> clients,
+        List<Image> images) {
+    public static final int VERSION = 1;
+    public static final String FILE = "settings.json";
+    public static final SavedSettings NONE =
+            new SavedSettings(VERSION, Map.of(), Map.of(), List.of(), List.of(), List.of());
+
+    public SavedSettings {
+        config = Collections.unmodifiableMap(new TreeMap<>(config));
+        memberConfig = Collections.unmodifiableMap(new TreeMap<>(memberConfig));
+        members = List.copyOf(members);
+        clients = List.copyOf(clients);
+        images = List.copyOf(images);
+    }
+
+    /// Returns whether a backup holds settings: it is of a whole cluster, and not of 92f43582.
+    public static boolean isIn(StoredBackup backup) {
+        return !files(backup, FILE).isEmpty();
+    }
+
+    /// Reads the settings of a backup that has them.
+    ///
+    /// @throws FailedException if they are damaged, or of a later format
+    public static SavedSettings read(StoredBackup backup) {
+        var file = verified(backup, files(backup, FILE).getFirst());
+        try {
+            var tree = Json.mapper().readTree(file);
+            int version = tree.path("version").asInt(0);
+            if (version > VERSION) {
+                throw new FailedException(Phrase.of("backupsettings.newer", version));
+            }
+            return Json.mapper().treeToValue(tree, SavedSettings.class);
+        } catch (JacksonException e) {
+            throw new FailedException(Phrase.of("backup.file.malformed", FILE));
+        }
+    }
+
+    /// Returns the attachments whose path begins with a prefix, in the order of their download.
+    public static List<BackupAttachment> files(StoredBackup backup, String prefix) {
+        return backup.manifest().stream()
+                .flatMap(one -> one.attachments().stream())
+                .filter(one -> one.file().startsWith(prefix))
+                .toList();
+    }
+
+    /// Reads an attachment, and returns its path.
+    ///
+    /// @throws FailedException if it does not match its checksum
+    public static Path verified(StoredBackup backup, BackupAttachment attachment) {
+        BackupVerifier.verify(backup.directory(), attachment, _ -> {})
+                .ifPresent(damage -> {
+                    throw new FailedException(damage);
+                });
+        return backup.directory().resolve(attachment.file());
+    }
+
+    /// Returns whether a server key names the volume in which a member keeps images, exports or
+    /// logs.
+    public static boolean namesVolume(String key) {
+        return key.matches("storage\\..+_volume");
+    }
+
+    static boolean isLocal(String key) {
+        return ServerKeys.isLocal(key) || namesVolume(key);
+    }
+
+    /// Returns how the relative paths of an image's files begin.
+    public static String filePrefix(Image image) {
+        return "images/" + image.fingerprint() + ".";
+    }
+
+    /// Returns an image's first alias, or else the start of its fingerprint.
+    public static String title(Image image) {
+        return image.aliases().stream()
+                .map(Image.Alias::name)
+                .findFirst()
+                .orElse(image.fingerprint().replaceFirst("(.{12}).*", "$1"));
+    }
+
+    SavedSettings withImages(List<Image> others) {
+        return new SavedSettings(version, config, memberConfig, members, clients, others);
+    }
+
+    @Override
+    public String toString() {
+        return "SavedSettings" + config.keySet();
+    }
+}

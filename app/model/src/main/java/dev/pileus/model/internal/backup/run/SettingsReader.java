@@ -1,0 +1,77 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Image;
+import dev.pileus.api.Json;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Reads the [SavedSettings] of a whole cluster, and records what it cannot read as omissions.
+///
+/// @param seesSettings whether the server shows this identity its keys and its whole trust store
+record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
+
+    /// Lists the clients and images; blocks.
+    ///
+    /// @param config the keys of the server that answers
+    /// @param reachable see [BackupSurvey#reachable]
+    SavedSettings read(
+            Map<String, String> config,
+            Map<String, Map<String, String>> reachable,
+            List<ClusterMember> members,
+            ScopeContents inventory) {
+        var local = new TreeMap<>(reachable);
+        local.replaceAll((_, keys) -> keys(keys, true));
+        return new SavedSettings(
+                SavedSettings.VERSION,
+                keys(config, false),
+                local,
+                members,
+                seesSettings ? clients() : List.of(),
+                SurveyReads.each(inventory.owners("features.images"), this::images));
+    }
+
+    private Map<String, String> keys(Map<String, String> config, boolean local) {
+        var kept = new TreeMap<>(config);
+        kept.keySet().removeIf(key -> !seesSettings || SavedSettings.isLocal(key) != local);
+        return kept;
+    }
+
+    private List<Certificate> clients() {
+        return list("certificates", api.certificates()::list)
+                .filter(one -> !one.type().equals("server"))
+                .toList();
+    }
+
+    private Stream<Image> images(String project) {
+        return list(
+                        "images?project=" + project,
+                        () -> api.collections().list(List.of("images"), project, JsonNode.class))
+                .filter(one ->
+                        !one.path("cached").asBoolean(false) && one.at("/update_source").isEmpty())
+                .map(one -> Json.mapper().treeToValue(one, Image.class));
+    }
+
+    private <T> Stream<T> list(String path, Supplier<List<T>> request) {
+        try {
+            return request.get().stream();
+        } catch (ClientException failed) {
+            reads.omit(
+                    failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN)
+                            ? Reason.SETTINGS_HIDDEN
+                            : Reason.FAILED,
+                    "/1.0/" + path,
+                    failed.reason());
+            return Stream.empty();
+        }
+    }
+}

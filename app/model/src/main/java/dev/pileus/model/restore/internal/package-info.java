@@ -1,6 +1,0 @@
-/// Restores backups. `RestorePlanner` is the entry point; `TargetCheck` and `ArchiveImport` also
-/// serve copies between clusters.
-@NullMarked
-package dev.pileus.model.restore.internal;
-
-import org.jspecify.annotations.NullMarked;

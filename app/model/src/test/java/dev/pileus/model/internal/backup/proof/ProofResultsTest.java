@@ -1,0 +1,105 @@
+package dev.pileus.model.internal.backup.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
+import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProofResultsTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+    private static final StoredBackup FIRST = backup(1, "one");
+
+    @TempDir Path configuration;
+    @TempDir Path folder;
+
+    @Test
+    void showsTheLastTestAndWhenTheInstanceWasLastProven() {
+        assertThat(shown(FIRST)).isEqualTo("Never");
+        add(2, Verdict.STARTED);
+        add(3, Verdict.PASSED);
+        assertThat(shown(FIRST)).isEqualTo("2026-11-03: started, check passed");
+        assertThat(shown(backup(4, "one"))).endsWith("check passed (other copy)");
+
+        add(5, Verdict.NOT_RUNNING);
+        add(6, Verdict.CHECK_FAILED);
+        assertThat(shown(FIRST))
+                .isEqualTo("2026-11-06: started, check failed · last proven 2026-11-03");
+        assertThat(results().read()).hasSize(2);
+    }
+
+    @Test
+    void aRecreatedInstanceInheritsNoResult() {
+        add(2, Verdict.PASSED);
+
+        assertThat(shown(backup(3, "two"))).isEqualTo("Never");
+    }
+
+    @Test
+    void aResultOfAWrongClockDoesNotHideALaterFailure() {
+        add(30, Verdict.PASSED);
+        add(2, Verdict.CHECK_FAILED);
+
+        assertThat(shown(FIRST)).isEqualTo("2026-11-02: started, check failed");
+    }
+
+    @Test
+    void keepsResultsOfAFolderThatCannotBeWritten() throws IOException {
+        // A file in place of the folder stops root too.
+        folder = Files.createFile(folder.resolve("file"));
+        add(2, Verdict.PASSED);
+
+        assertThat(results().shared()).doesNotExist();
+        assertThat(shown(FIRST)).contains("check passed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"version\": 2}", "{\"version\": 1}", "{", ""})
+    void neverOverwritesANewerOrDamagedFile(String text) throws IOException {
+        Files.writeString(results().shared(), text);
+
+        assertThatThrownBy(() -> add(2, Verdict.PASSED)).isInstanceOf(FailedException.class);
+        assertThat(results().shared()).hasContent(text);
+    }
+
+    private ProofResults results() {
+        return ProofResults.of(configuration, folder);
+    }
+
+    private void add(int day, Verdict verdict) {
+        var instance = Tested.of(FIRST, FIRST.items().getFirst());
+        results().add(new ProofResult(instance, FIRST.startedAt(), day(day), verdict));
+    }
+
+    private String shown(StoredBackup newest) {
+        var collector = new NewestCopy.Collector(results().read());
+        collector.add(newest);
+        collector.add(FIRST);
+        assertThat(collector.copies()).hasSize(1);
+        return ENGLISH.text(collector.copies().getFirst().lastTest());
+    }
+
+    private static StoredBackup backup(int day, String uuid) {
+        var item = ProofSamples.instance(Guest.running("db").with("volatile.uuid", uuid));
+        return ProofSamples.backup(day(day), List.of(), item);
+    }
+
+    private static Instant day(int day) {
+        return Instant.parse("2026-11-%02dT12:00:00Z".formatted(day));
+    }
+}
