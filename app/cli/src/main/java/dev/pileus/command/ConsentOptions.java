@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.transfer.CrossClusterPlan;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.transfer.internal.CrossClusterPlan;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;

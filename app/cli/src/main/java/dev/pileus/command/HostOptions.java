@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.pileus.model.internal.repair.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.repair.internal.UpdateCommands;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.repair.internal.HostRoute;
+import dev.pileus.model.internal.repair.HostRoute;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.internal.HostSettings;

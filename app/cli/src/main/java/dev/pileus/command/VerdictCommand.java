@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.RebootWords;
-import dev.pileus.model.status.internal.VerdictRow;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import picocli.CommandLine.Command;

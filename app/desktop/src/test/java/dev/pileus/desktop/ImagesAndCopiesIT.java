@@ -7,7 +7,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.images.internal.ImageRemotes;
+import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;

@@ -6,7 +6,7 @@ import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.acl.internal.NetworkAcl;
+import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.internal.IdentityView;

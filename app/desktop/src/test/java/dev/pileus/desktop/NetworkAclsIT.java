@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.cluster.EntitySource;
-import dev.pileus.model.acl.internal.NetworkAcl;
-import dev.pileus.model.acl.internal.NetworkAclKind;
+import dev.pileus.model.internal.network.acl.NetworkAcl;
+import dev.pileus.model.internal.network.acl.NetworkAclKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.ClusterOptions;

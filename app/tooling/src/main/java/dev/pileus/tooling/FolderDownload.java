@@ -3,7 +3,7 @@ package dev.pileus.tooling;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.Opening;
-import dev.pileus.model.instances.internal.FileTransfer;
+import dev.pileus.model.internal.instances.FileTransfer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

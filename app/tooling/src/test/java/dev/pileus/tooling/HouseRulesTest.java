@@ -34,7 +34,7 @@ import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.internal.resource.ResourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.acl;
 
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.acl.internal.AclRule;
-import dev.pileus.model.acl.internal.NetworkAcl;
+import dev.pileus.model.internal.network.acl.AclRule;
+import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;

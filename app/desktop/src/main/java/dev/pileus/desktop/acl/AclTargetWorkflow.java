@@ -3,7 +3,7 @@ package dev.pileus.desktop.acl;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.acl.internal.AclTarget;
+import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;

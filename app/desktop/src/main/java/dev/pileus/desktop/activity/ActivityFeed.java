@@ -8,7 +8,7 @@ import dev.pileus.model.history.History;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.RecordedEntry;
-import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.base;
 
-import dev.pileus.model.text.internal.SubstitutingWriter;
+import dev.pileus.model.internal.text.SubstitutingWriter;
 
 /// Prints the window's messages for the terminal that has started it.
 public final class StandardError {

@@ -4,7 +4,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;

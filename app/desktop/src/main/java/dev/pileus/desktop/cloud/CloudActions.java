@@ -13,7 +13,7 @@ import dev.pileus.model.cloud.CloudTarget;
 import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.cloud.ServerSearch;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;

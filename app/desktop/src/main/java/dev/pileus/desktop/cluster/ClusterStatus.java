@@ -9,7 +9,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.internal.Troubles;
-import dev.pileus.model.fleet.internal.FleetFacts;
+import dev.pileus.model.internal.fleet.FleetFacts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.internal.OwnWork;

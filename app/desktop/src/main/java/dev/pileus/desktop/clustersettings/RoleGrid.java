@@ -2,10 +2,10 @@ package dev.pileus.desktop.clustersettings;
 
 import dev.pileus.api.MemberRole;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.status.DatabaseClients;
 import dev.pileus.model.settings.RoleLimitForecast;
 import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
 import dev.pileus.model.settings.SettingRisks;
-import dev.pileus.model.status.internal.DatabaseClients;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import java.util.Comparator;

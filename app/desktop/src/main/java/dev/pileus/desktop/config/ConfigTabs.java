@@ -6,7 +6,7 @@ import dev.pileus.desktop.forms.internal.ConfigForms;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;

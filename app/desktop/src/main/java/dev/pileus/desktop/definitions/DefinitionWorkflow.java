@@ -14,7 +14,7 @@ import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
 import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.definitions.MemberDevices;
-import dev.pileus.model.definitions.internal.PoolErasures;
+import dev.pileus.model.internal.definitions.PoolErasures;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;

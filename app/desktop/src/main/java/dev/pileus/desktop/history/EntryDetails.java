@@ -6,7 +6,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Gap;
-import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.instances.internal.StartLog;
+import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.instances;
 
-import static dev.pileus.model.instances.internal.FileTransfer.within;
+import static dev.pileus.model.internal.instances.FileTransfer.within;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
@@ -10,8 +10,8 @@ import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.instances.internal.FileTransfer;
-import dev.pileus.model.instances.internal.FileTransfer.Downloaded;
+import dev.pileus.model.internal.instances.FileTransfer;
+import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.File;

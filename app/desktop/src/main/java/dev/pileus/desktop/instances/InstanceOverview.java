@@ -7,7 +7,7 @@ import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
-import dev.pileus.model.devices.internal.DeviceRow;
+import dev.pileus.model.internal.forms.devices.DeviceRow;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;

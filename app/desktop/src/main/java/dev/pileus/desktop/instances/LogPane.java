@@ -5,7 +5,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.instances.internal.StartLog;
+import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;

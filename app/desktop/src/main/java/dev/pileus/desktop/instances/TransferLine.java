@@ -4,7 +4,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.instances.internal.FileTransfer.Downloaded;
+import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.OptionalLong;

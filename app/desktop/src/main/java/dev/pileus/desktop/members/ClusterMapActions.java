@@ -8,7 +8,7 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;

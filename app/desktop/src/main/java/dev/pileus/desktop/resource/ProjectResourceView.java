@@ -5,7 +5,7 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

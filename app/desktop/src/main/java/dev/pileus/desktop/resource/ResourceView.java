@@ -3,7 +3,7 @@ package dev.pileus.desktop.resource;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.resource.internal.ResourceKind;
+import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.List;

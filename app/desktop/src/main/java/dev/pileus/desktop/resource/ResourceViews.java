@@ -1,6 +1,6 @@
 package dev.pileus.desktop.resource;
 
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.model.internal.repair.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.repair.internal.UpdateCommands;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;

@@ -7,7 +7,7 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.internal.LoginTexts;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

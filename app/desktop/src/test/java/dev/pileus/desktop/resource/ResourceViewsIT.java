@@ -14,7 +14,7 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.CountBadge;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -2,8 +2,8 @@ package dev.pileus.model.change;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
+import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.internal.LoginTexts;
 import java.nio.file.InvalidPathException;
 import java.util.Objects;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.base.internal.tar.AmbiguousEntryException;
 import dev.pileus.base.internal.tar.TarReader;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.EOFException;

@@ -10,7 +10,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

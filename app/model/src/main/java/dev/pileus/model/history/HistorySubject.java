@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.resource.internal.CollectionKind;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.CollectionKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.InstanceKey;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -5,7 +5,7 @@ import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.RecordedPeriod.Ending;
-import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.ClusterDelta;
 import dev.pileus.model.store.ClusterImage;

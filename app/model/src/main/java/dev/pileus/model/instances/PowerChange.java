@@ -9,7 +9,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.instances.internal.StartLog;
+import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.internal.start.StartRisk;
@@ -8,7 +9,6 @@ import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.Optional;
 

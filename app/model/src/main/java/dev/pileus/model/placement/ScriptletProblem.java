@@ -1,8 +1,8 @@
 package dev.pileus.model.placement;
 
+import dev.pileus.model.internal.scriptlet.ScriptletGuard;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.scriptlet.ScriptletTexts;
-import dev.pileus.model.scriptlet.internal.ScriptletGuard;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.scriptlet.PlacementScriptlet;

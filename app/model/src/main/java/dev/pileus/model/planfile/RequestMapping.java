@@ -1,8 +1,8 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.yaml.YamlNode;
-import dev.pileus.model.resource.internal.ResourceKind;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.Subject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;

@@ -1,21 +1,21 @@
 package dev.pileus.model.request;
 
-import static dev.pileus.model.resource.internal.ResourceKinds.IMAGE;
-import static dev.pileus.model.resource.internal.ResourceKinds.NETWORK;
-import static dev.pileus.model.resource.internal.ResourceKinds.POOL;
-import static dev.pileus.model.resource.internal.ResourceKinds.PROFILE;
-import static dev.pileus.model.resource.internal.ResourceKinds.PROJECT;
+import static dev.pileus.model.internal.resource.ResourceKinds.IMAGE;
+import static dev.pileus.model.internal.resource.ResourceKinds.NETWORK;
+import static dev.pileus.model.internal.resource.ResourceKinds.POOL;
+import static dev.pileus.model.internal.resource.ResourceKinds.PROFILE;
+import static dev.pileus.model.internal.resource.ResourceKinds.PROJECT;
 
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.internal.resource.EditableInstance;
+import dev.pileus.model.internal.resource.ResourceKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.internal.ResourceRequest;
-import dev.pileus.model.resource.internal.EditableInstance;
-import dev.pileus.model.resource.internal.ResourceKind;
-import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import java.util.Optional;

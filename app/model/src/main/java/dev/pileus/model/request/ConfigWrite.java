@@ -4,8 +4,8 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.resource.internal.EditableInstance;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.EditableInstance;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.text.Phrase;
 import java.util.Set;
 

@@ -4,7 +4,7 @@ import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.ProfileOrProject;
-import dev.pileus.model.resource.internal.ResourceKinds;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.pileus.model.request;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.request.internal.IsoRequest;
 import dev.pileus.model.request.internal.ResourceRequest;
-import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.status.DoubtTexts;
@@ -7,7 +8,6 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import dev.pileus.model.text.internal.LoginTexts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

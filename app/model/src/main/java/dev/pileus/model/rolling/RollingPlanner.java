@@ -2,9 +2,9 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.rights.internal.Right;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;

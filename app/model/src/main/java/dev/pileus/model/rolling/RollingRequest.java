@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.internal.repair.UpdateCommands;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.repair.internal.UpdateCommands;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.plan.internal.RunProgress.Stage;
 import dev.pileus.model.rolling.MemberRun.Step;

@@ -1,7 +1,7 @@
 package dev.pileus.model.scriptlet;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.model.scriptlet.internal.ScriptletGuard;
+import dev.pileus.model.internal.scriptlet.ScriptletGuard;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.scriptlet.DryRuns;
 import dev.pileus.scriptlet.PlacementRequest;

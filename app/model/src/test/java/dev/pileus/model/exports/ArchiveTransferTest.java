@@ -7,7 +7,7 @@ import dev.pileus.client.Accepted;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -5,8 +5,8 @@ import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.resource.internal.ResourceLists;
-import dev.pileus.model.resource.internal.SampleKind;
+import dev.pileus.model.internal.resource.ResourceLists;
+import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.UnreadPart;

@@ -3,7 +3,7 @@ package dev.pileus.model.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.history.internal.WorkEntries;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.plan.internal.MarkedImages;
 import dev.pileus.model.plan.internal.RunProgress;
 import dev.pileus.model.plan.internal.RunProgress.Stage;

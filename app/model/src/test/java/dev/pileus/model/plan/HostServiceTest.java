@@ -2,6 +2,8 @@ package dev.pileus.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.status.VerdictRow;
+import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -9,8 +11,6 @@ import dev.pileus.model.rolling.RunMarker;
 import dev.pileus.model.services.internal.HostStatements;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.RebootWords;
-import dev.pileus.model.status.internal.VerdictRow;
-import dev.pileus.model.status.internal.WhatIf;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Language;

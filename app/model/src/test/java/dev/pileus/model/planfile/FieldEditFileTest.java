@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.model.internal.resource.FieldChange;
+import dev.pileus.model.internal.resource.SharedConfig.Field;
 import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.request.internal.InternalRequest;
-import dev.pileus.model.resource.internal.FieldChange;
-import dev.pileus.model.resource.internal.SharedConfig.Field;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.Map;

@@ -12,12 +12,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.GroupRequest;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.request.internal.ResourceRequest;
-import dev.pileus.model.resource.internal.SampleKind;
 import dev.pileus.model.settings.SettingChange;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -2,8 +2,8 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.request.internal.InternalRequest;
-import dev.pileus.model.resource.internal.ResourceKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.pileus.model.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.repair.internal.SavedCommands;
-import dev.pileus.model.repair.internal.UpdateCommands;
+import dev.pileus.model.internal.repair.SavedCommands;
+import dev.pileus.model.internal.repair.UpdateCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.pileus.model.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.network.internal.ForwardKind;
-import dev.pileus.model.network.internal.JsonFields;
+import dev.pileus.model.internal.network.ForwardKind;
+import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;

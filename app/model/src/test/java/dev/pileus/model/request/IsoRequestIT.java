@@ -2,7 +2,7 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.iso.internal.IsoVolumes;
+import dev.pileus.model.internal.instances.iso.IsoVolumes;
 import dev.pileus.model.request.internal.IsoRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;

@@ -3,9 +3,9 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.login.internal.LoginProblem;
+import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.text.internal.LoginTexts;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

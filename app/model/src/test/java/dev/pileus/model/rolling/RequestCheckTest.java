@@ -3,8 +3,8 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.internal.repair.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.repair.internal.UpdateCommands;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

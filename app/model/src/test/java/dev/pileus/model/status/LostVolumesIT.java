@@ -2,7 +2,7 @@ package dev.pileus.model.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.status.internal.LostVolumes;
+import dev.pileus.model.internal.status.LostVolumes;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;

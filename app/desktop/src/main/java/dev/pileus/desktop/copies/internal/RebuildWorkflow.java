@@ -7,7 +7,7 @@ import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.images.internal.ImageInputs;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.images.internal.LocalImages;
+import dev.pileus.model.internal.images.LocalImages;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;

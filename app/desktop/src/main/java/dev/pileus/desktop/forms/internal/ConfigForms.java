@@ -2,9 +2,9 @@ package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.forms.internal.FormTarget;
-import dev.pileus.model.forms.internal.KeyMetadata;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.forms.FormTarget;
+import dev.pileus.model.internal.forms.KeyMetadata;
 import dev.pileus.model.store.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;

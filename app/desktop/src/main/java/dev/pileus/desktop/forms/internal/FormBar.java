@@ -3,7 +3,7 @@ package dev.pileus.desktop.forms.internal;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.forms.internal.FormDraft;
+import dev.pileus.model.internal.forms.FormDraft;
 import dev.pileus.model.text.Messages;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;

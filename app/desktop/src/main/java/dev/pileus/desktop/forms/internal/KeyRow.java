@@ -1,10 +1,10 @@
 package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.forms.internal.ConfigForm;
-import dev.pileus.model.forms.internal.FormKey;
-import dev.pileus.model.forms.internal.ProjectQuota;
-import dev.pileus.model.resource.internal.SharedConfig.Field;
+import dev.pileus.model.internal.forms.ConfigForm;
+import dev.pileus.model.internal.forms.FormKey;
+import dev.pileus.model.internal.forms.ProjectQuota;
+import dev.pileus.model.internal.resource.SharedConfig.Field;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import javafx.css.PseudoClass;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.forms.internal.ConfigForm;
-import dev.pileus.model.resource.internal.SharedConfig.Field;
+import dev.pileus.model.internal.forms.ConfigForm;
+import dev.pileus.model.internal.resource.SharedConfig.Field;
 import dev.pileus.model.text.Messages;
 import java.util.HashMap;
 import java.util.List;

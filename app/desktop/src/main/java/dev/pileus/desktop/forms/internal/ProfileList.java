@@ -3,7 +3,7 @@ package dev.pileus.desktop.forms.internal;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.forms.internal.ConfigForm;
+import dev.pileus.model.internal.forms.ConfigForm;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.edits.internal.SecretSettings;
-import dev.pileus.model.forms.internal.FormKey;
+import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.forms.FormKey;
 import dev.pileus.model.text.Messages;
 import java.util.Objects;
 import java.util.function.Consumer;

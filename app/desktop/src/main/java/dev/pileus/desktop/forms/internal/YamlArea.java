@@ -1,6 +1,6 @@
 package dev.pileus.desktop.forms.internal;
 
-import dev.pileus.model.forms.internal.YamlTyping;
+import dev.pileus.model.internal.forms.YamlTyping;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;

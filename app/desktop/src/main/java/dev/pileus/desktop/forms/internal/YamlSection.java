@@ -2,9 +2,9 @@ package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.forms.internal.FormCatalog;
-import dev.pileus.model.forms.internal.FormKey;
-import dev.pileus.model.forms.internal.YamlTyping;
+import dev.pileus.model.internal.forms.FormCatalog;
+import dev.pileus.model.internal.forms.FormKey;
+import dev.pileus.model.internal.forms.YamlTyping;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.scene.Node;

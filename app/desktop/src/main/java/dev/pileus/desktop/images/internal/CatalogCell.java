@@ -1,7 +1,7 @@
 package dev.pileus.desktop.images.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.images.internal.RemoteCatalog.Offer;
+import dev.pileus.model.internal.images.RemoteCatalog.Offer;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import javafx.scene.control.ListCell;

@@ -6,7 +6,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.iso.internal.IsoVolumes;
+import dev.pileus.model.internal.instances.iso.IsoVolumes;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

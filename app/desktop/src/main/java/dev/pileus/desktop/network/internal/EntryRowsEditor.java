@@ -2,8 +2,8 @@ package dev.pileus.desktop.network.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.network.internal.AddressBook;
-import dev.pileus.model.network.internal.JsonFields;
+import dev.pileus.model.internal.network.AddressBook;
+import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;

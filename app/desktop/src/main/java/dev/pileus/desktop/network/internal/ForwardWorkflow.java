@@ -2,7 +2,7 @@ package dev.pileus.desktop.network.internal;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.network.internal.ForwardKind;
+import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.network.internal;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.network.internal.NetworkPeerKind;
+import dev.pileus.model.internal.network.NetworkPeerKind;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.internal.OvnStates;
 import dev.pileus.model.text.Phrase;

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.screen.internal;
 
 import dev.pileus.desktop.base.Workstation;
-import dev.pileus.model.spice.internal.GuestInput;
-import dev.pileus.model.spice.internal.GuestLayout;
-import dev.pileus.model.spice.internal.Keystroke;
-import dev.pileus.model.spice.internal.ScanCodes;
-import dev.pileus.model.spice.internal.TypedText;
+import dev.pileus.model.internal.instances.spice.GuestInput;
+import dev.pileus.model.internal.instances.spice.GuestLayout;
+import dev.pileus.model.internal.instances.spice.Keystroke;
+import dev.pileus.model.internal.instances.spice.ScanCodes;
+import dev.pileus.model.internal.instances.spice.TypedText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

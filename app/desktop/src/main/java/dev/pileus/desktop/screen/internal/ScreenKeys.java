@@ -1,9 +1,9 @@
 package dev.pileus.desktop.screen.internal;
 
 import dev.pileus.desktop.base.Workstation;
-import dev.pileus.model.spice.internal.GuestLayout;
-import dev.pileus.model.spice.internal.Keystroke;
-import dev.pileus.model.spice.internal.ScanCodes;
+import dev.pileus.model.internal.instances.spice.GuestLayout;
+import dev.pileus.model.internal.instances.spice.Keystroke;
+import dev.pileus.model.internal.instances.spice.ScanCodes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

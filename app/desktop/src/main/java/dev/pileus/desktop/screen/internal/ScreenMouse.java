@@ -1,6 +1,6 @@
 package dev.pileus.desktop.screen.internal;
 
-import dev.pileus.model.spice.internal.GuestInput;
+import dev.pileus.model.internal.instances.spice.GuestInput;
 import java.util.Optional;
 import javafx.geometry.Point2D;
 import javafx.scene.Cursor;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.screen.internal;
 
-import dev.pileus.model.spice.internal.GuestCursor;
-import dev.pileus.model.spice.internal.PixelArea;
+import dev.pileus.model.internal.instances.spice.GuestCursor;
+import dev.pileus.model.internal.instances.spice.PixelArea;
 import javafx.geometry.Point2D;
 import javafx.scene.Cursor;
 import javafx.scene.image.ImageView;

@@ -2,9 +2,9 @@ package dev.pileus.desktop.screen.internal;
 
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.spice.internal.GuestLayout;
-import dev.pileus.model.spice.internal.Keystroke;
-import dev.pileus.model.spice.internal.ScanCodes;
+import dev.pileus.model.internal.instances.spice.GuestLayout;
+import dev.pileus.model.internal.instances.spice.Keystroke;
+import dev.pileus.model.internal.instances.spice.ScanCodes;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.fleet.internal.RunningSandbox;
+import dev.pileus.model.internal.fleet.RunningSandbox;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;

@@ -8,9 +8,9 @@ import static javafx.scene.input.KeyCode.SHIFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.Workstation;
-import dev.pileus.model.spice.internal.GuestLayout;
-import dev.pileus.model.spice.internal.Keystroke;
-import dev.pileus.model.spice.internal.ScanCodes;
+import dev.pileus.model.internal.instances.spice.GuestLayout;
+import dev.pileus.model.internal.instances.spice.Keystroke;
+import dev.pileus.model.internal.instances.spice.ScanCodes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

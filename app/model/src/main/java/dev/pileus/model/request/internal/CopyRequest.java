@@ -1,12 +1,12 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.api.InstanceSource;
-import dev.pileus.model.copies.internal.CopyPlan;
-import dev.pileus.model.copies.internal.ImagePublication;
-import dev.pileus.model.copies.internal.InstanceRebuild;
-import dev.pileus.model.copies.internal.PoolMove;
-import dev.pileus.model.copies.internal.ProjectMove;
-import dev.pileus.model.copies.internal.SnapshotCopy;
+import dev.pileus.model.internal.instances.copies.CopyPlan;
+import dev.pileus.model.internal.instances.copies.ImagePublication;
+import dev.pileus.model.internal.instances.copies.InstanceRebuild;
+import dev.pileus.model.internal.instances.copies.PoolMove;
+import dev.pileus.model.internal.instances.copies.ProjectMove;
+import dev.pileus.model.internal.instances.copies.SnapshotCopy;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -1,11 +1,11 @@
 package dev.pileus.model.request.internal;
 
-import dev.pileus.model.edits.internal.SecretSettings;
+import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.resource.FieldChange;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.resource.internal.FieldChange;
-import dev.pileus.model.resource.internal.ResourceKinds;
-import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,16 +1,16 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.edits.internal.SharedEdit;
-import dev.pileus.model.forms.internal.ConfigForm;
-import dev.pileus.model.forms.internal.FormTarget;
-import dev.pileus.model.forms.internal.KeyEffect;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.forms.ConfigForm;
+import dev.pileus.model.internal.forms.FormTarget;
+import dev.pileus.model.internal.forms.KeyEffect;
+import dev.pileus.model.internal.resource.FieldChange;
+import dev.pileus.model.internal.resource.KindReview;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.resource.internal.FieldChange;
-import dev.pileus.model.resource.internal.KindReview;
-import dev.pileus.model.resource.internal.ResourceKinds;
-import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;

@@ -1,7 +1,7 @@
 package dev.pileus.model.request.internal;
 
-import dev.pileus.model.iso.internal.IsoEjectPlan;
-import dev.pileus.model.iso.internal.IsoUploadPlan;
+import dev.pileus.model.internal.instances.iso.IsoEjectPlan;
+import dev.pileus.model.internal.instances.iso.IsoUploadPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;

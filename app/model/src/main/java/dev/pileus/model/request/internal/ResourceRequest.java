@@ -1,14 +1,14 @@
 package dev.pileus.model.request.internal;
 
-import dev.pileus.model.definitions.internal.ResourceCreation;
-import dev.pileus.model.definitions.internal.ResourceDeletion;
-import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.internal.definitions.ResourceCreation;
+import dev.pileus.model.internal.definitions.ResourceDeletion;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.resource.CollectionKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.resource.internal.CollectionKind;
-import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;

@@ -1,12 +1,12 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.edits.internal.SharedEdit;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.resource.EditableInstance;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.resource.internal.EditableInstance;
-import dev.pileus.model.resource.internal.ResourceKinds;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
 

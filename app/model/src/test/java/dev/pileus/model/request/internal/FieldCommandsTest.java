@@ -3,9 +3,9 @@ package dev.pileus.model.request.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.internal.resource.FieldChange;
+import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.resource.internal.FieldChange;
-import dev.pileus.model.resource.internal.SharedConfig;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.files.internal.WriterLock;
 import dev.pileus.model.internal.backup.job.JournalFile.Content;
 import dev.pileus.model.internal.backup.job.RecordedRun.Result;
 import dev.pileus.model.internal.backup.run.BackupScope;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupScope;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.run.OwnerFiles;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.files.internal.WriterLock;
 import dev.pileus.model.internal.backup.job.JournalFile.Holding;
 import dev.pileus.model.internal.backup.job.RecordedRun.Result;
 import dev.pileus.model.internal.backup.run.BackupDefinitions;
 import dev.pileus.model.internal.backup.run.BackupScope;
 import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

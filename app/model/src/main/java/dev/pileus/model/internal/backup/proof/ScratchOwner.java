@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.files.internal.WriterLock;
 import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.client.BackupCalls;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,7 +5,7 @@ import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.Flags;
-import dev.pileus.model.copies.internal.DeviceFilters;
+import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;

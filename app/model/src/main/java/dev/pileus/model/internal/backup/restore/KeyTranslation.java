@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.forms.internal.FormKey;
-import dev.pileus.model.forms.internal.KeyMetadata;
-import dev.pileus.model.settings.internal.KeyTemplates;
+import dev.pileus.model.internal.forms.FormKey;
+import dev.pileus.model.internal.forms.KeyMetadata;
+import dev.pileus.model.internal.settings.KeyTemplates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;

@@ -6,7 +6,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;

@@ -6,7 +6,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;

@@ -4,7 +4,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.run.BackupOmission;
 import dev.pileus.model.internal.backup.run.SavedSettings;
 import dev.pileus.model.internal.backup.run.StoredBackup;
-import dev.pileus.model.rights.internal.Right;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -2,7 +2,6 @@ package dev.pileus.model.internal.backup.retention;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
 import dev.pileus.model.internal.backup.run.BackupFolder;
 import dev.pileus.model.internal.backup.run.BackupItem;
 import dev.pileus.model.internal.backup.run.BackupVerifier;
@@ -10,6 +9,7 @@ import dev.pileus.model.internal.backup.run.DamageMark;
 import dev.pileus.model.internal.backup.run.ReaderLock;
 import dev.pileus.model.internal.backup.run.StoredBackup;
 import dev.pileus.model.internal.backup.run.ThinnedDraft;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

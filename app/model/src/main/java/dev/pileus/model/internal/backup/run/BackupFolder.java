@@ -2,8 +2,8 @@ package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
-import dev.pileus.model.files.internal.WriterLock;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;

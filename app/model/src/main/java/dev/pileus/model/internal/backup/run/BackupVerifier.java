@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.exports.internal.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,5 +1,0 @@
-/// The plans that create and delete resources of the registered kinds. Not API.
-@NullMarked
-package dev.pileus.model.definitions.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Locks on the console's local files.
-@NullMarked
-package dev.pileus.model.files.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The health of all known clusters, for the window and for `pileus check`. Not API.
-@NullMarked
-package dev.pileus.model.fleet.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Transfers of files to and from instances. Not API.
-@NullMarked
-package dev.pileus.model.instances.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package dev.pileus.model.internal.definitions;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.StoragePool;
+import dev.pileus.client.ServerApi;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/// Finds the disks that creating a storage pool erases because of `source.wipe`.
+public final class PoolErasures {
+    private static final int AT_ONCE = 8;
+
+    private PoolErasures() {}
+
+    /// Returns the disks that these settings erase, as `MEMBER:SOURCE`.
+    ///
+    /// @param settings by member; the empty name of a standalone server gives no prefix
+    public static List<String> of(Map<String, Map<String, String>> settings) {
+        return new TreeMap<>(settings)
+                .entrySet().stream()
+                        .filter(one -> Flags.isOn(one.getValue().getOrDefault("source.wipe", "")))
+                        .map(one ->
+                                (one.getKey().isEmpty() ? "" : one.getKey() + ":")
+                                        + one.getValue().getOrDefault("source", ""))
+                        .toList();
+    }
+
+    /// Reads the disks that finishing a pending or errored pool would erase now; blocks.
+    ///
+    /// @throws dev.pileus.client.ClientException if a member's settings cannot be read
+    public static List<String> read(ServerApi server, String pool, List<String> members) {
+        return of(
+                members.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        AT_ONCE,
+                                        member ->
+                                                Map.entry(
+                                                        member,
+                                                        server.storagePools().getAt(member, pool))))
+                        .filter(one -> !one.getValue().status().equals(StoragePool.CREATED))
+                        .collect(
+                                Collectors.toMap(
+                                        Map.Entry::getKey, one -> one.getValue().config())));
+    }
+}

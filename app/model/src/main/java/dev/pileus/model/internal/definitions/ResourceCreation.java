@@ -1,0 +1,105 @@
+package dev.pileus.model.internal.definitions;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.resource.CollectionKind;
+import dev.pileus.model.internal.resource.KindReview;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+
+/// Creates resources of [CollectionKind]s.
+public record ResourceCreation(List<Item> items, StockCommands commands, KindReview review)
+        implements StepPlan {
+    public ResourceCreation {
+        items = List.copyOf(items);
+    }
+
+    /// One resource to create, with its writable part.
+    public record Item(Subject subject, Record content) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            create(ResourceKinds.collectionOf(subject), server);
+        }
+
+        private <S extends Subject, U extends Record> void create(
+                CollectionKind<S, ?, U> kind, ServerApi server) {
+            var types = kind.descriptor();
+            kind.create(server, types.subject().cast(subject), types.writable().cast(content));
+        }
+    }
+
+    public static ResourceCreation of(
+            Subject subject, Record content, ClusterImage image, StockCommands commands) {
+        var kind = ResourceKinds.collectionOf(subject);
+        Optional<Phrase> obstacle =
+                kind.isSupported(image)
+                        ? kind.find(subject, image)
+                                .map(_ -> Phrase.of("definitions.resource.exists", subject.name()))
+                        : Optional.of(
+                                Phrase.of("definitions.resource.unsupported", kind.extension()));
+        return new ResourceCreation(
+                List.of(new Item(subject, content)),
+                commands,
+                obstacle.map(KindReview::refusal)
+                        .orElseGet(() -> KindReview.of(subject, Optional.of(content), image)));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return review.obstacles();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return review.cautions();
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        return review.effects();
+    }
+
+    @Override
+    public String key() {
+        return "definitions.resource.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(items.getFirst().subject().name(), items.size());
+    }
+
+    @Override
+    public String effectHead() {
+        return "definitions.project";
+    }
+
+    @Override
+    public List<Step> steps() {
+        return items.stream()
+                .map(item ->
+                        new Step(
+                                item.subject().name(),
+                                text("run"),
+                                Phrase.verbatim(item.subject().project()),
+                                "",
+                                item))
+                .toList();
+    }
+
+    @Override
+    public Optional<FollowUp> followUp() {
+        var subjects = items.stream().map(Item::subject).toList();
+        return Optional.of(
+                new FollowUp(
+                        FollowUp.UNDO, image -> ResourceDeletion.of(subjects, image, commands)));
+    }
+}

@@ -1,0 +1,5 @@
+/// The health of all known clusters, for the window and for `pileus check`. Not API.
+@NullMarked
+package dev.pileus.model.internal.fleet;
+
+import org.jspecify.annotations.NullMarked;

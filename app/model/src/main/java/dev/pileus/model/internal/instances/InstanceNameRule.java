@@ -1,0 +1,22 @@
+package dev.pileus.model.internal.instances;
+
+import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+
+/// Checks the name of a new instance while it is typed.
+public final class InstanceNameRule {
+    private InstanceNameRule() {}
+
+    /// Returns why a name cannot be used; empty if it can, or if nothing has been typed.
+    public static Optional<Phrase> problem(ClusterImage cluster, String project, String name) {
+        if (cluster.instance(new InstanceKey(project, name)).isPresent()) {
+            return Optional.of(Phrase.of("instances.name.taken", name));
+        }
+        return name.isEmpty() || InstanceCreation.isName(name)
+                ? Optional.empty()
+                : Optional.of(Phrase.of("instances.name.bad"));
+    }
+}

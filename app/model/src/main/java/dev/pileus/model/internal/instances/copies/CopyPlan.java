@@ -1,0 +1,47 @@
+package dev.pileus.model.internal.instances.copies;
+
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+
+/// The plan of publishing, rebuilding, relocating or copying one instance.
+///
+/// @param acknowledgement present exactly if data will be lost
+public record CopyPlan(
+        InstanceKey instance,
+        String key,
+        List<Object> arguments,
+        List<Step> steps,
+        List<Remark> cautions,
+        List<Remark> obstacles,
+        Optional<Phrase> acknowledgement)
+        implements StepPlan {
+    public CopyPlan {
+        arguments = List.copyOf(arguments);
+        steps = List.copyOf(steps);
+        cautions = List.copyOf(cautions);
+        obstacles = List.copyOf(obstacles);
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        return isDestructive() ? DataIdentity.of(List.of(instance), image) : List.of();
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return acknowledgement.isPresent();
+    }
+
+    @Override
+    public Phrase failure(Step step) {
+        return step.task() instanceof OfflineTask.Start
+                ? Phrase.of("copies.notStarted", text("done"), step.subject())
+                : StepPlan.super.failure(step);
+    }
+}

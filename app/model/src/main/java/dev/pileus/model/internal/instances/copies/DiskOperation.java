@@ -1,0 +1,16 @@
+package dev.pileus.model.internal.instances.copies;
+
+import dev.pileus.api.Instance;
+import dev.pileus.client.Accepted;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.store.InstanceKey;
+
+/// One background operation on the root disk of an instance. Implemented by records.
+interface DiskOperation {
+    /// Checks what the cached state may lack, before the instance is stopped.
+    ///
+    /// @throws StepPlan.FailedException if the operation would fail, or do more than was shown
+    void check(ServerApi server, Instance now);
+
+    Accepted begin(ServerApi server, InstanceKey instance);
+}

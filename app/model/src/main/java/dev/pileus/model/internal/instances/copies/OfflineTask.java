@@ -1,0 +1,128 @@
+package dev.pileus.model.internal.instances.copies;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.client.Accepted;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.DoubleConsumer;
+
+/// Checks, shuts the instance down if planned, and runs an operation on its disk. These are one
+/// task, so that a retry checks again. The instance is never stopped by force.
+///
+/// @param createdAt tells the planned instance from a later one of the same name
+record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOperation operation)
+        implements Task {
+    private static final Duration TIMEOUT = Duration.ofHours(6);
+    private static final int SECONDS_TO_STOP = 120;
+
+    /// What the plan has said about the instance's state.
+    enum Power {
+        IRRELEVANT,
+        IS_STOPPED,
+        WILL_STOP
+    }
+
+    /// Starts an instance.
+    record Start(InstanceKey instance) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            change(server, instance, "start");
+        }
+    }
+
+    @Override
+    public void run(ServerApi server) {
+        run(server, _ -> {});
+    }
+
+    @Override
+    public void run(ServerApi server, DoubleConsumer share) {
+        var now = server.instances().get(instance.project(), instance.name()).value();
+        boolean stops = power != Power.IRRELEVANT && now.isUp();
+        if (!now.createdAt().equals(createdAt)
+                || (stops && (power == Power.IS_STOPPED || now.ephemeral()))) {
+            throw changed(now);
+        }
+        operation.check(server, now);
+        if (stops) {
+            stop(server);
+        }
+        Accepted accepted = new Accepted.Done();
+        try {
+            if (Task.isStopped()) {
+                throw new FailedException(Phrase.of("plan.stopped"));
+            }
+            accepted = operation.begin(server, instance);
+            OperationWaiter.finish(server, accepted, TIMEOUT, share);
+        } catch (ClientException | FailedException failure) {
+            if (!hasEnded(server, accepted, failure)) {
+                throw failed(stops ? "copies.unknown.stopped" : "copies.unknown", failure);
+            }
+            throw stops ? startAgain(server, failure) : failure;
+        }
+    }
+
+    /// Returns the failure for an instance that no longer is what the plan has shown.
+    static FailedException changed(Instance now) {
+        return new FailedException(Phrase.of("copies.changed", now.name()));
+    }
+
+    private void stop(ServerApi server) {
+        try {
+            change(server, instance, "stop");
+        } catch (ClientException | FailedException failure) {
+            throw failed("copies.notStopped", failure);
+        }
+    }
+
+    /// Returns whether the server is known to have left the disk alone by now. A start during a
+    /// move would write to the disk that the server is about to delete.
+    private static boolean hasEnded(ServerApi server, Accepted accepted, RuntimeException failure) {
+        if (failure instanceof ClientException lost) {
+            return accepted instanceof Accepted.Done && !lost.isOutcomeUnknown();
+        }
+        try {
+            return !(accepted instanceof Accepted.Running(var running))
+                    || server.operations().await(running, Duration.ofSeconds(1))
+                            instanceof OperationOutcome.Failed;
+        } catch (ClientException lost) {
+            return false;
+        }
+    }
+
+    /// Starts the instance even if the user has cancelled, and returns the exception to throw.
+    private RuntimeException startAgain(ServerApi server, RuntimeException failure) {
+        try {
+            ScopedValue.where(STOPPED, () -> false).run(() -> change(server, instance, "start"));
+            return failed("copies.startedAgain", failure);
+        } catch (ClientException | FailedException stopped) {
+            failure.addSuppressed(stopped);
+            return failed("copies.leftStopped", failure);
+        }
+    }
+
+    private FailedException failed(String key, RuntimeException cause) {
+        var failure =
+                new FailedException(
+                        Phrase.of(key, instance.title()), FailedException.wordsOf(cause));
+        failure.initCause(cause);
+        return failure;
+    }
+
+    private static void change(ServerApi server, InstanceKey instance, String action) {
+        var change = new InstanceStateChange(action, SECONDS_TO_STOP, false, false);
+        OperationWaiter.finish(
+                server,
+                server.instances().change(instance.project(), instance.name(), change),
+                TIMEOUT);
+    }
+}

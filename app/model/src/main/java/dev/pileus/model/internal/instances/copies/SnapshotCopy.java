@@ -1,0 +1,104 @@
+package dev.pileus.model.internal.instances.copies;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.InstanceSource;
+import dev.pileus.api.NewInstance;
+import dev.pileus.client.Accepted;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Creates an instance from a snapshot, in the project of its instance.
+///
+/// @param target a member; empty for automatic placement
+/// @param devices the expanded devices of the snapshot, which the copy will have
+public record SnapshotCopy(
+        String snapshot, String name, String target, Map<String, Map<String, String>> devices)
+        implements DiskOperation {
+    public SnapshotCopy {
+        devices = Map.copyOf(devices);
+    }
+
+    public CopyPlan plan(
+            InstanceKey instance, boolean starts, ClusterImage cluster, String remote) {
+        var copy = new InstanceKey(instance.project(), name);
+        var draft =
+                new CopyDraft(
+                        cluster,
+                        remote,
+                        instance,
+                        "copies.snapshot.",
+                        instance.title() + "/" + snapshot,
+                        copy.title());
+        var commands = draft.commands;
+        var command =
+                commands.command("copy")
+                        .arguments(
+                                commands.named(instance.name() + "/" + snapshot),
+                                commands.named(name))
+                        .flag("--target", target)
+                        .project(instance.project());
+        return draft.complete(found -> {
+            draft.requireInService(target);
+            draft.refuseIf(!InstanceCreation.isName(name), "instances.name.bad");
+            draft.refuseIf(cluster.instance(copy).isPresent(), "instances.name.taken", name);
+            draft.refuseAny(
+                    DeviceFilters.names(devices, DeviceFilters::isDependent), "copies.dependent");
+            draft.warnOfAny(
+                    DeviceFilters.names(devices, DeviceFilters::isAttachedDisk),
+                    "copies.snapshot.disks");
+            draft.warnOfAny(
+                    DeviceFilters.names(devices, DeviceFilters::isExclusive),
+                    "copies.snapshot.exclusive");
+            draft.onSnapshot(found, copy.title(), this, command.line());
+            if (starts) {
+                draft.start(copy);
+            }
+        });
+    }
+
+    @Override
+    public void check(ServerApi server, Instance now) {
+        if (!read(server, now).expandedDevices().equals(devices)) {
+            throw OfflineTask.changed(now);
+        }
+    }
+
+    private InstanceSnapshot read(ServerApi server, Instance now) {
+        return server.instances().snapshots(now.project(), now.name()).stream()
+                .filter(one -> one.name().equals(snapshot))
+                .findFirst()
+                .orElseThrow(() -> OfflineTask.changed(now));
+    }
+
+    /// Sends the snapshot's configuration along, as the stock clients do: a server that copies from
+    /// another member takes it from the request alone. Without the volatile keys, the copy gets MAC
+    /// addresses of its own.
+    @Override
+    public Accepted begin(ServerApi server, InstanceKey instance) {
+        var now = server.instances().get(instance.project(), instance.name()).value();
+        var taken = read(server, now);
+        var config = new TreeMap<>(taken.config());
+        config.keySet()
+                .removeIf(key -> key.startsWith("volatile.") && !key.equals("volatile.base_image"));
+        var source = InstanceSource.copy(instance.name() + "/" + snapshot, instance.project());
+        var copy =
+                new NewInstance(
+                        name,
+                        now.type(),
+                        taken.architecture(),
+                        source,
+                        config,
+                        taken.devices(),
+                        taken.profiles(),
+                        false,
+                        false,
+                        "",
+                        false);
+        return server.instances().create(instance.project(), copy, target);
+    }
+}

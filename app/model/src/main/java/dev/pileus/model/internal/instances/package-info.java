@@ -1,0 +1,5 @@
+/// Transfers of files to and from instances. Not API.
+@NullMarked
+package dev.pileus.model.internal.instances;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.pileus.model.internal.network.acl;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.network.acl.NetworkAcl.Direction;
+import dev.pileus.model.internal.network.acl.NicFilters.Reach;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.resource.SharedKind.Impact;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Forecasts what the edit of an ACL, network, profile or instance does to the traffic of
+/// instances. Not thread-safe.
+final class AclForecast {
+    private final AclTopology before;
+    private final AclTopology after;
+    private final List<Instance> instances;
+    private final Set<NetworkAcl.Id> groups;
+
+    /// Most NICs share their filters, so each change is evaluated once.
+    private final Map<List<NicFilters>, Effect> evaluated = new HashMap<>();
+
+    /// For each direction, the OVN networks on which a NIC's default action will stop connections.
+    private final Map<Direction, Set<Entity.Network>> guarded = new EnumMap<>(Direction.class);
+
+    AclForecast(AclTopology before, AclTopology after, List<Instance> instances) {
+        this.instances = instances;
+        this.before = before;
+        this.after = after;
+        groups = after.groups();
+    }
+
+    /// What happens to the connections in one direction.
+    private enum Effect {
+        CUT("acl.impact.cut", true),
+        CONFINED("acl.impact.confined", true),
+        MAYBE_CUT("acl.impact.maybe", true),
+        NARROWED("acl.impact.narrowed", true),
+        STILL_CUT("acl.impact.still", false),
+        KEPT("acl.impact.kept", false),
+        OPEN("acl.impact.open", false),
+        UNCHANGED("config.impact.none", false);
+
+        private final String key;
+        private final boolean disrupts;
+
+        Effect(String key, boolean disrupts) {
+            this.key = key;
+            this.disrupts = disrupts;
+        }
+
+        static Effect of(NicFilters before, NicFilters after) {
+            if (before.equals(after)) {
+                return UNCHANGED;
+            }
+            var earlier = before.reach();
+            boolean keeps = earlier == Reach.NONE || after.keepsAllOf(before);
+            return switch (after.reach()) {
+                case NONE -> keeps ? STILL_CUT : CUT;
+                case BRIDGE -> keeps ? KEPT : earlier == Reach.BRIDGE ? NARROWED : CONFINED;
+                case UNKNOWN -> keeps ? KEPT : MAYBE_CUT;
+                case SOME -> after.passesAll() ? OPEN : keeps ? KEPT : NARROWED;
+            };
+        }
+
+        Stream<Impact> on(String nic, String traffic) {
+            return this == UNCHANGED
+                    ? Stream.empty()
+                    : Stream.of(new Impact(Phrase.of(key, nic, Phrase.of(traffic)), disrupts));
+        }
+    }
+
+    List<Impact> impacts(Instance instance) {
+        var earlier = before.nics(instance);
+        return after.nics(instance).entrySet().stream()
+                .flatMap(nic ->
+                        impacts(
+                                instance.project(),
+                                nic.getKey(),
+                                earlier.getOrDefault(nic.getKey(), Map.of()),
+                                nic.getValue()))
+                .toList();
+    }
+
+    private Stream<Impact> impacts(
+            String project, String name, Map<String, String> from, Map<String, String> to) {
+        var left = before.attached(project, from);
+        var joined = after.attached(project, to);
+        if (before.filtering(project, from).isEmpty() && after.filtering(project, to).isEmpty()) {
+            return Stream.empty();
+        }
+        Function<Direction, Effect> effect =
+                direction -> {
+                    var earlier = before.filters(project, from, direction);
+                    var later = after.filters(project, to, direction);
+                    var own =
+                            evaluated.computeIfAbsent(
+                                    List.of(earlier, later), _ -> Effect.of(earlier, later));
+                    // On OVN, an "allow" rule at one end overrides the default action of the other.
+                    // So does the default action for egress.
+                    boolean yields =
+                            later.port().leavesToDefault(earlier.port())
+                                    || (direction == Direction.EGRESS
+                                            && joined.isEmpty()
+                                            && !left.isEmpty()
+                                            && earlier.port().fallback().allows());
+                    return !own.disrupts && yields && hasGuardedPeer(project, to, direction)
+                            ? Effect.NARROWED
+                            : own;
+                };
+        var in = effect.apply(Direction.INGRESS);
+        var out = effect.apply(Direction.EGRESS);
+        var regrouped =
+                Stream.concat(left.stream(), joined.stream())
+                        .filter(id ->
+                                groups.contains(id) && left.contains(id) != joined.contains(id))
+                        .map(id ->
+                                new Impact(
+                                        Phrase.of(
+                                                left.contains(id)
+                                                        ? "acl.impact.leaves"
+                                                        : "acl.impact.joins",
+                                                id.name()),
+                                        true));
+        return Stream.concat(
+                in == out
+                        ? in.on(name, "acl.traffic.all")
+                        : Stream.concat(
+                                in.on(name, "acl.traffic.ingress"),
+                                out.on(name, "acl.traffic.egress")),
+                regrouped);
+    }
+
+    private boolean hasGuardedPeer(String project, Map<String, String> nic, Direction direction) {
+        var opposite = direction == Direction.INGRESS ? Direction.EGRESS : Direction.INGRESS;
+        return after.network(project, nic)
+                .map(ResourceKinds.NETWORK::subject)
+                .filter(guarded.computeIfAbsent(opposite, this::findGuarded)::contains)
+                .isPresent();
+    }
+
+    private Set<Entity.Network> findGuarded(Direction direction) {
+        var found = new HashSet<Entity.Network>();
+        for (var instance : instances) {
+            for (var nic : after.nics(instance).values()) {
+                var port = after.filters(instance.project(), nic, direction).port();
+                if (port.ovn() && !port.fallback().allows() && !port.passesAll()) {
+                    after.network(instance.project(), nic)
+                            .map(ResourceKinds.NETWORK::subject)
+                            .ifPresent(found::add);
+                }
+            }
+        }
+        return found;
+    }
+}

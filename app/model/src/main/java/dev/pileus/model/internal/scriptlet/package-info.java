@@ -1,0 +1,5 @@
+/// The threads on which scriptlets may run.
+@NullMarked
+package dev.pileus.model.internal.scriptlet;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// Turns an instance's autostart off while another one has its MAC addresses. The original is held
+/// before it is sent, so the copy is held from its creation on. The mark is `1:VALUE`, with the
+/// instance's own former `boot.autostart`, so that a later move can still give that to the copy.
+final class AutostartHold {
+    static final String KEY = "user.pileus.autostart";
+    static final String AUTOSTART = "boot.autostart";
+    static final Set<String> KEYS = Set.of(KEY, AUTOSTART);
+
+    private static final String VERSION = "1:";
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private AutostartHold() {}
+
+    static boolean isHeld(Map<String, String> config) {
+        return config.getOrDefault(KEY, "").startsWith(VERSION)
+                && "false".equals(config.get(AUTOSTART));
+    }
+
+    static Map<String, String> held(Map<String, String> config) {
+        var result = released(config);
+        result.put(KEY, VERSION + result.getOrDefault(AUTOSTART, ""));
+        result.put(AUTOSTART, "false");
+        return result;
+    }
+
+    static Map<String, String> released(Map<String, String> config) {
+        var result = new TreeMap<>(config);
+        if (isHeld(config)) {
+            result.put(AUTOSTART, config.getOrDefault(KEY, VERSION).substring(VERSION.length()));
+            result.remove(AUTOSTART, "");
+        }
+        result.remove(KEY);
+        return result;
+    }
+
+    /// Holds or releases an instance; blocks.
+    static void apply(
+            ServerApi server, InstanceKey key, UnaryOperator<Map<String, String>> change) {
+        var now = server.instances().get(key.project(), key.name());
+        var config = change.apply(now.value().config());
+        if (!config.equals(now.value().config())) {
+            var update = now.value().writable().withConfig(config);
+            OperationWaiter.finish(
+                    server,
+                    server.instances().update(key.project(), key.name(), update, now.etag()),
+                    TIMEOUT);
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.backup.restore.ImportLimits;
+import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.transfer.TransferOptions.Kind;
+import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.OwnWork;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Collects the obstacles, cautions and losses of one transfer, without asking a server.
+final class TransferChecks {
+    private final TransferSurvey survey;
+    private final ClusterImage source;
+    private final TransferTarget target;
+    private final Instance instance;
+    private final List<Remark> obstacles = new ArrayList<>();
+    private final List<Remark> cautions = new ArrayList<>();
+    private final List<Phrase> losses = new ArrayList<>();
+
+    TransferChecks(TransferSurvey survey, ClusterImage source) {
+        this.survey = survey;
+        this.source = source;
+        this.target = survey.target();
+        this.instance = survey.instance();
+    }
+
+    TransferPlan plan() {
+        checkConnections();
+        checkOriginal();
+        if (survey.moves()) {
+            checkMove();
+        } else {
+            checkCopy();
+        }
+        survey.earlier().ifPresent(this::checkRefresh);
+        checkDisks();
+        requireRead(survey.source().name(), source, Part.PROFILES);
+        requireRead(survey.source().name(), source, Part.NETWORKS);
+        cautions.addAll(Surroundings.of(survey, source.definitions()));
+        checkSnapshots();
+        checkTarget();
+        return new TransferPlan(
+                survey,
+                obstacles.stream().distinct().toList(),
+                cautions.stream().distinct().toList(),
+                losses);
+    }
+
+    private void checkConnections() {
+        boolean archives = survey.mode() == Mode.ARCHIVE;
+        obstacles.addAll(target.refusals(source));
+        refuseIf(
+                archives && survey.source().rules().blocksExports(),
+                "transfer.rule.export",
+                survey.originalTitle());
+        refuseIf(
+                survey.mode() == Mode.PULL && survey.targetRules().blocksPull(),
+                "transfer.rule.pull",
+                target.name());
+        refuseIf(survey.crossesProducts() && !archives, "transfer.products");
+        refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
+        require(archives ? Right.BACKUPS : Right.EDIT, survey.key(), source);
+        if (archives || !survey.volumes().isEmpty()) {
+            cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
+        }
+    }
+
+    private void checkOriginal() {
+        var member = instance.location();
+        refuseIf(
+                source.member(member).filter(MemberImage::isSilent).isPresent(),
+                "copies.silent",
+                member);
+        refuseIf(
+                !instance.isRunning() && !survey.original().isStopped(),
+                "copies.state",
+                survey.originalTitle());
+        OwnWork.of(source).refusal(member).ifPresent(obstacles::add);
+    }
+
+    private void checkMove() {
+        var title = survey.originalTitle();
+        require(Right.DELETE, survey.key(), source);
+        require(Right.EDIT, survey.key(), source);
+        require(Right.EDIT, survey.options().copy(), target.image());
+        if (survey.deletes()) {
+            require(Right.BACKUPS, survey.key(), source);
+            require(Right.BACKUPS, survey.options().copy(), target.image());
+        }
+        if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
+            cautions.add(Remark.caution("transfer.move.rsync"));
+        }
+        refuseIf(
+                Flags.isOn(instance.setting("security.protection.delete")),
+                "transfer.move.protected",
+                title,
+                "security.protection.delete");
+        refuseIf(instance.stateful(), "transfer.move.stateful", title);
+        if (survey.restarts()) {
+            require(Right.POWER, survey.key(), source);
+            require(Right.POWER, survey.options().copy(), target.image());
+            refuseIf(instance.ephemeral(), "copies.ephemeral", title);
+            refuseIf(
+                    Flags.isOn(instance.setting("security.protection.start")),
+                    "transfer.move.protected",
+                    title,
+                    "security.protection.start");
+            cautions.add(Remark.caution("copies.stops", title));
+        }
+        losses.add(
+                Phrase.of(
+                        survey.deletes() ? "transfer.move.consent" : "transfer.keep.consent",
+                        title));
+        warnOfAny(survey.original().backups(), "copies.backups");
+        checkVolumes();
+    }
+
+    private void checkVolumes() {
+        for (var volume : survey.source().volumes()) {
+            var others = volume.otherUsers(instance);
+            if (!others.isEmpty()) {
+                cautions.add(
+                        Remark.caution(
+                                "transfer.volume.shared",
+                                volume.title(),
+                                String.join(", ", others)));
+            } else if (survey.deletes()) {
+                Right.DELETE.refusal(volume.entity(), source).ifPresent(obstacles::add);
+                cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
+                losses.add(Phrase.of("transfer.volume.consent", volume.title()));
+                warnOfBackups(volume.title());
+            } else {
+                cautions.add(Remark.neutral("transfer.volume.kept", volume.title()));
+            }
+        }
+    }
+
+    private void warnOfBackups(String volume) {
+        var names = survey.source().volumeBackups().get(volume);
+        if (names == null) {
+            cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
+        } else if (!names.isEmpty()) {
+            cautions.add(
+                    Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
+        }
+    }
+
+    private void checkCopy() {
+        if (instance.isRunning()) {
+            cautions.add(Remark.caution("transfer.copy.running", survey.originalTitle()));
+        }
+        if (Flags.isOn(instance.setting("boot.autostart"))) {
+            cautions.add(Remark.caution("transfer.copy.autostart"));
+        }
+        warnOfAny(
+                DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isExclusive),
+                "transfer.copy.exclusive");
+    }
+
+    private void checkRefresh(InstanceReading earlier) {
+        var title = survey.copyTitle();
+        var copy = earlier.instance();
+        if (!CopyMarker.isCopyOf(instance, copy)) {
+            obstacles.add(Remark.danger("transfer.refresh.foreign", title, survey.originalTitle()));
+            return;
+        }
+        var wanted = survey.options().place();
+        require(Right.EDIT, survey.options().copy(), target.image());
+        refuseIf(!earlier.isStopped(), "transfer.refresh.running", title);
+        refuseIf(
+                !List.of("", earlier.pool()).contains(wanted.pool())
+                        || !List.of("", copy.location()).contains(wanted.member()),
+                "transfer.refresh.place",
+                title);
+        cautions.add(Remark.caution("transfer.refresh.overwrites", title));
+        warnOfAny(earlier.snapshotsMissingIn(survey.original()), "transfer.refresh.snapshots");
+        if (CopyMarker.wasStarted(instance, copy)) {
+            cautions.addFirst(Remark.danger("transfer.refresh.started", title));
+            losses.add(Phrase.of("transfer.refresh.consent", title));
+        }
+    }
+
+    /// Checks the arrival as that of a new instance, on a target without the earlier copy.
+    private void checkTarget() {
+        boolean isNew = survey.earlier().isEmpty();
+        var image =
+                target.image()
+                        .withInstances(
+                                target.image().instances().stream()
+                                        .filter(one ->
+                                                isNew
+                                                        || !InstanceKey.of(one)
+                                                                .equals(survey.options().copy()))
+                                        .toList());
+        Stream.of(
+                        Part.SERVER,
+                        Part.INSTANCES,
+                        Part.PROJECTS,
+                        Part.PROFILES,
+                        Part.POOLS,
+                        Part.NETWORKS)
+                .forEach(part -> requireRead(target.name(), image, part));
+        image.member(survey.place().member())
+                .flatMap(Doubt::about)
+                .filter(Doubt.JustSilent.class::isInstance)
+                .ifPresent(doubt -> refuseFor(target.name(), doubt));
+        var check = target.check(image);
+        survey.volumes().forEach(volume -> volume.check(source, check).forEach(this::add));
+        long bytes = isNew ? survey.source().bytes() : 0;
+        if (survey.mode() == Mode.ARCHIVE) {
+            checkImport(check, bytes);
+        } else {
+            check.add(instance, survey.place(), survey.rewrite(), bytes).forEach(this::add);
+        }
+        if (!isNew || survey.source().bytes() == 0 || !survey.volumes().isEmpty()) {
+            cautions.add(Remark.neutral("transfer.room.unknown"));
+        }
+    }
+
+    private void checkImport(TargetCheck check, long bytes) {
+        int snapshots = survey.original().snapshots().size();
+        var content =
+                new ImportLimits.Content(
+                        bytes, bytes * (snapshots + 1), snapshots, instance.stateful());
+        check.importCaution(instance, survey.place()).ifPresent(cautions::add);
+        check.add(instance, survey.place(), survey.rewrite(), bytes, content).forEach(this::add);
+        switch (survey.upload()) {
+            case DIRECT -> {}
+            case CERTIFICATE -> add(Remark.neutral("restore.note.certificate", survey.copyTitle()));
+            case MOVE -> add(Remark.caution("transfer.relayed", survey.place().member()));
+        }
+    }
+
+    private void add(Remark remark) {
+        (remark.tone() == Tone.DANGER ? obstacles : cautions).add(remark);
+    }
+
+    /// Warns of the keys that only snapshots have, and that the target lacks.
+    private void checkSnapshots() {
+        var config = new HashMap<String, String>();
+        survey.original().snapshots().forEach(snapshot -> config.putAll(snapshot.config()));
+        config.keySet().removeAll(instance.config().keySet());
+        warnOfAny(
+                survey.translation().keys().dropped("instance", config), "transfer.snapshots.keys");
+    }
+
+    private void requireRead(String name, ClusterImage cluster, Part part) {
+        Doubt.about(cluster, part).ifPresent(doubt -> refuseFor(name, doubt));
+    }
+
+    private void refuseFor(String cluster, Doubt doubt) {
+        obstacles.add(Remark.danger("transfer.unread", cluster, DoubtTexts.of(doubt)));
+    }
+
+    private void checkDisks() {
+        var dependent = DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isDependent);
+        refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
+        var attached =
+                DeviceFilters.names(
+                        instance.expandedDevices(),
+                        disk ->
+                                DeviceFilters.isAttachedDisk(disk)
+                                        && !(survey.moves() && DeviceFilters.isVolume(disk)));
+        warnOfAny(attached, "transfer.disks");
+        if (survey.moves() && !attached.isEmpty()) {
+            losses.add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));
+        }
+    }
+
+    private void require(Right right, InstanceKey key, ClusterImage cluster) {
+        right.refusal(new Entity.Instance(key.project(), key.name()), cluster)
+                .ifPresent(obstacles::add);
+    }
+
+    private void refuseIf(boolean applies, String key, Object... arguments) {
+        if (applies) {
+            obstacles.add(Remark.danger(key, arguments));
+        }
+    }
+
+    private void warnOfAny(List<String> names, String key) {
+        if (!names.isEmpty()) {
+            cautions.add(Remark.caution(key, String.join(", ", names)));
+        }
+    }
+}

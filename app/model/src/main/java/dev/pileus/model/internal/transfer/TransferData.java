@@ -1,0 +1,135 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+
+/// The files that one run sends by archive, compares and deletes: those of the root disk, and of
+/// the volumes that move with it. Methods block, and throw [FailedException] at a difference.
+final class TransferData {
+    private final TransferSurvey survey;
+    private final ServerApi source;
+    private final ServerApi target;
+    private final ArchiveCopy archives;
+    private final List<VolumeCopy> planned;
+    private final List<VolumeCopy> begun = new ArrayList<>();
+    private final List<SentVolume> volumes = new ArrayList<>();
+    private Optional<ExportTree> archive = Optional.empty();
+
+    /// The comparison of the root disk, once it and those of all volumes have passed.
+    private Optional<ContentCheck> compared = Optional.empty();
+
+    private record SentVolume(VolumeCopy copy, ContentCheck files, boolean isDeleted) {
+        VolumeReading original() {
+            return copy.original();
+        }
+    }
+
+    TransferData(TransferSurvey survey, ServerApi source, ServerApi target) {
+        this.survey = survey;
+        this.source = source;
+        this.target = target;
+        archives = new ArchiveCopy(source, target, survey.options().folder());
+        planned = survey.volumes();
+    }
+
+    void sendVolumes(DoubleConsumer share) {
+        for (var one : planned) {
+            // Reads it again, since it was in use until the instance stopped.
+            var original = VolumeReading.read(source, one.original().entity());
+            if (!original.volume().createdAt().equals(one.original().volume().createdAt())) {
+                throw new FailedException(Phrase.of("transfer.changed", original.title()));
+            }
+            var volume = new VolumeCopy(original, one.place());
+            ArchiveTransfer.requireFreeName(target, volume.copy());
+            begun.add(volume);
+            var files = Optional.of(volume.send(archives, nextPart(share)));
+            volumes.add(
+                    new SentVolume(
+                            volume,
+                            new ContentCheck(
+                                    original.title(), source, Exportable.of(original), files),
+                            survey.deletedVolumes().contains(one.original())));
+        }
+    }
+
+    void sendArchive(InstanceReading original, DoubleConsumer share) {
+        archive =
+                Optional.of(
+                        archives.run(
+                                Exportable.of(original),
+                                file ->
+                                        ArchiveImport.ofInstance(
+                                                file,
+                                                survey.place(),
+                                                survey.rewrite(),
+                                                original.instance()),
+                                nextPart(share)));
+    }
+
+    private DoubleConsumer nextPart(DoubleConsumer share) {
+        int done = volumes.size();
+        return part -> share.accept((done + part) / (planned.size() + 1));
+    }
+
+    /// Checks the keys and snapshots of the volumes' copies.
+    void verifyVolumes() {
+        volumes.forEach(one -> one.copy().verify(target));
+    }
+
+    void compare(InstanceReading original, InstanceReading copy) {
+        var root =
+                new ContentCheck(survey.originalTitle(), source, Exportable.of(original), archive);
+        root.requireEqual(target, Exportable.of(copy));
+        volumes.forEach(one -> one.files().requireEqual(target, one.copy().verify(target)));
+        compared = Optional.of(root);
+    }
+
+    /// Checks that all which will be deleted is still what was compared.
+    void requireUnwritten() {
+        compared.orElseThrow().requireUnwritten();
+        deleted().forEach(one -> one.files().requireUnwritten());
+        for (var one : deleted()) {
+            var now = VolumeReading.read(source, one.original().entity());
+            if (!now.isConfiguredAs(one.original())
+                    || !now.otherUsers(survey.instance()).isEmpty()) {
+                throw new FailedException(Phrase.of("transfer.touched", now.title()));
+            }
+        }
+    }
+
+    void deleteVolumes() {
+        for (var one : deleted()) {
+            try {
+                source.volumes().delete(one.original().pool(), one.original().volume());
+            } catch (ClientException refused) {
+                throw new FailedException(
+                        Phrase.of("transfer.volume.undeleted", one.original().title()),
+                        ErrorTexts.of(refused));
+            }
+        }
+    }
+
+    private List<SentVolume> deleted() {
+        return volumes.stream().filter(SentVolume::isDeleted).toList();
+    }
+
+    /// Names the volumes that a failed run may have left on the target.
+    List<Remark> leftOnTarget() {
+        return begun.stream()
+                .map(one ->
+                        Remark.caution(
+                                "transfer.left.volume",
+                                survey.target().name() + ":" + one.copyTitle()))
+                .toList();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/// What the user has chosen for an instance's transfer to another cluster.
+///
+/// @param place on the target; an empty pool or member is chosen automatically
+/// @param folder holds the archive during an export and import
+public record TransferOptions(Kind kind, Mode mode, ImportTarget place, Path folder) {
+    /// What happens to the original and to an earlier copy.
+    public enum Kind {
+        COPY,
+        /// Overwrites an earlier copy, or creates it.
+        REFRESH,
+        MOVE;
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// How the data reaches the target.
+    public enum Mode {
+        /// The first of pull, push and relay that connects; an archive between different products.
+        AUTO,
+        PULL,
+        PUSH,
+        RELAY,
+        ARCHIVE;
+
+        public Phrase title() {
+            return Phrase.of("transfer.mode." + id());
+        }
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public static Path defaultFolder() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    InstanceKey copy() {
+        return new InstanceKey(place.project(), place.name());
+    }
+}

@@ -1,0 +1,143 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.transfer.TransferRun.Stage;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The plan of a transfer. The source's [PlanRunner] runs it, and the plan itself checks the marks
+/// of the target.
+///
+/// @param losses the statements about data that the user must confirm
+public record TransferPlan(
+        TransferSurvey survey, List<Remark> obstacles, List<Remark> cautions, List<Phrase> losses)
+        implements CrossClusterPlan {
+    public TransferPlan {
+        obstacles = List.copyOf(obstacles);
+        cautions = List.copyOf(cautions);
+        losses = List.copyOf(losses);
+    }
+
+    @Override
+    public String key() {
+        return "transfer." + survey.options().kind().id() + ".";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(survey.originalTitle(), survey.copyTitle());
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return survey.moves() || survey.earlier().isPresent();
+    }
+
+    @Override
+    public List<DataIdentity> destroys(ClusterImage image) {
+        var volumes =
+                survey.deletedVolumes().stream()
+                        .map(one -> DataIdentity.of(one.pool(), one.volume()));
+        return survey.deletes()
+                ? Stream.concat(Stream.of(DataIdentity.of(survey.instance())), volumes).toList()
+                : List.of();
+    }
+
+    @Override
+    public TransferTarget target() {
+        return survey.target();
+    }
+
+    @Override
+    public boolean keepsOriginal() {
+        return survey.moves() && !survey.deletes();
+    }
+
+    @Override
+    public Phrase subtitle() {
+        return keepsOriginal() ? Phrase.of("transfer.keep.subtitle") : text("subtitle");
+    }
+
+    @Override
+    public Remark result() {
+        return keepsOriginal()
+                ? new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("transfer.left.takenOver", arguments().toArray()),
+                        new Phrase.Joined(" ", survey.uncomparable()))
+                : new Remark(Tone.OK, text("done"));
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        if (keepsOriginal()) {
+            return List.of(
+                    new Remark(
+                            Tone.CAUTION,
+                            Phrase.of("transfer.verifies.keep"),
+                            new Phrase.Joined(" ", survey.uncomparable())));
+        }
+        var key = survey.moves() ? "transfer.verifies.move" : "transfer.verifies.copy";
+        return List.of(new Remark(Tone.NEUTRAL, Phrase.of(key), Phrase.of(key + ".detail")));
+    }
+
+    @Override
+    public List<Step> steps() {
+        return Stream.of(Stage.values())
+                .filter(stage ->
+                        switch (stage) {
+                            case STOP, START -> survey.restarts();
+                            case SEND, VERIFY -> true;
+                            case DELETE -> survey.deletes();
+                        })
+                .map(this::step)
+                .toList();
+    }
+
+    Step step(Stage stage) {
+        var key = "transfer.step." + stage.name().toLowerCase(Locale.ROOT);
+        var place = survey.place();
+        return new Step(
+                stage == Stage.STOP || stage == Stage.DELETE
+                        ? survey.originalTitle()
+                        : survey.copyTitle(),
+                Phrase.of(key),
+                Phrase.of(
+                        key + (stage == Stage.VERIFY && survey.deletes() ? ".files" : ".effect"),
+                        VolumeChange.place(place.pool(), place.member()),
+                        survey.mode().title()),
+                "",
+                stage);
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        ClusterConnection target;
+        try {
+            target = survey.target().openForChange();
+        } catch (FailedException unopened) {
+            return Outcome.failed(
+                    List.of(new Remark(Tone.DANGER, text("failed"), unopened.words())));
+        }
+        try (target) {
+            var run =
+                    new TransferRun(
+                            survey,
+                            permit.server(),
+                            target.api(),
+                            new SendProgress(progress, step(Stage.SEND)));
+            return run.supervise(() -> CrossClusterPlan.super.run(permit, progress));
+        }
+    }
+}

@@ -1,0 +1,358 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// One run of a [TransferPlan]. After a failure it restores the original's state, unless the files
+/// differ or the copy has taken over, and reports what both clusters hold. It deletes nothing on
+/// the target. At no time can both instances of a move start by themselves.
+final class TransferRun {
+    private static final ScopedValue<TransferRun> CURRENT = ScopedValue.newInstance();
+    private static final Duration TIMEOUT = Duration.ofHours(6);
+    private static final InstanceStateChange POWER_ON =
+            new InstanceStateChange("start", 0, false, false);
+    private static final InstanceStateChange SHUT_DOWN =
+            new InstanceStateChange("stop", 120, false, false);
+
+    private final TransferSurvey survey;
+    private final ServerApi source;
+    private final ServerApi target;
+    private final SendProgress progress;
+    private final InstanceKey copy;
+    private final TransferData data;
+    private final Set<Stage> begun = EnumSet.noneOf(Stage.class);
+    private final Set<Stage> completed = EnumSet.noneOf(Stage.class);
+
+    /// The original as it was when sending began.
+    private InstanceReading sent;
+
+    private Custody custody = Custody.ORIGINAL;
+
+    /// Which instance of a move is the one to use, which decides the recovery.
+    private enum Custody {
+        ORIGINAL,
+        /// The files are being compared, or have failed the comparison.
+        NEITHER,
+        /// The copy may have got the autostart, but can still be taken back.
+        PASSING,
+        COPY
+    }
+
+    /// The steps in their order. They hold no state, so that equal plans are equal.
+    enum Stage implements Task {
+        STOP,
+        SEND,
+        VERIFY,
+        START,
+        DELETE;
+
+        @Override
+        public void run(ServerApi server) {
+            run(server, _ -> {});
+        }
+
+        @Override
+        public void run(ServerApi server, DoubleConsumer share) {
+            CURRENT.get().run(this, share);
+        }
+    }
+
+    TransferRun(TransferSurvey survey, ServerApi source, ServerApi target, SendProgress progress) {
+        this.survey = survey;
+        this.source = source;
+        this.target = target;
+        this.progress = progress;
+        this.copy = survey.options().copy();
+        this.data = new TransferData(survey, source, target);
+        this.sent = survey.original();
+    }
+
+    /// Runs the plan's steps, and recovers if they fail.
+    Outcome supervise(Supplier<Outcome> steps) {
+        Outcome outcome;
+        try {
+            outcome = ScopedValue.where(CURRENT, this).call(steps::get);
+        } catch (RuntimeException unexpected) {
+            recover();
+            throw unexpected;
+        }
+        if (outcome.isDone()) {
+            return outcome;
+        }
+        var remarks = new ArrayList<>(outcome.remarks());
+        // A notice shows only the first remark, which must tell of an instance that is down.
+        recover()
+                .forEach(
+                        left -> remarks.add(left.tone() == Tone.DANGER ? 0 : remarks.size(), left));
+        return new Outcome(false, remarks, outcome.states(), Optional.empty());
+    }
+
+    private void run(Stage stage, DoubleConsumer share) {
+        switch (stage) {
+            case STOP -> requireAsPlanned(true);
+            case SEND -> requireAsPlanned(survey.instance().isRunning() && !survey.moves());
+            case VERIFY -> {}
+            case START -> requireOriginalUntouched();
+            case DELETE -> requireReplaceable();
+        }
+        begun.add(stage);
+        switch (stage) {
+            case STOP -> change(source, survey.key(), SHUT_DOWN);
+            case SEND -> send(share);
+            case VERIFY -> verify();
+            case START -> {
+                releaseCopy();
+                change(target, copy, POWER_ON);
+            }
+            case DELETE -> delete();
+        }
+        completed.add(stage);
+    }
+
+    private void requireAsPlanned(boolean running) {
+        sent = InstanceReading.read(source, survey.key());
+        require(
+                sent.isConfiguredAs(survey.original())
+                        && (running ? sent.instance().isRunning() : sent.isStopped()),
+                "transfer.changed",
+                survey.originalTitle());
+        var present = InstanceReading.find(target, copy);
+        require(
+                survey.earlier()
+                        .map(earlier ->
+                                present.filter(now -> now.isUntouchedSince(earlier)).isPresent()
+                                        && earlier.snapshotsMissingIn(sent)
+                                                .equals(
+                                                        earlier.snapshotsMissingIn(
+                                                                survey.original())))
+                        .orElse(present.isEmpty()),
+                "transfer.changed",
+                survey.copyTitle());
+    }
+
+    private void send(DoubleConsumer share) {
+        if (survey.moves()) {
+            hold();
+        }
+        data.sendVolumes(share);
+        if (survey.mode() == Mode.ARCHIVE) {
+            progress.begin(Mode.ARCHIVE);
+            data.sendArchive(sent, share);
+            return;
+        }
+        new ServerMigration(survey, source, target, progress).run();
+        if (!survey.moves()) {
+            var now = target.instances().get(copy.project(), copy.name());
+            OperationWaiter.finish(
+                    target,
+                    target.instances()
+                            .update(
+                                    copy.project(),
+                                    copy.name(),
+                                    new WantedCopy(survey).update(now.value()),
+                                    now.etag()),
+                    TIMEOUT);
+        }
+    }
+
+    private void hold() {
+        AutostartHold.apply(source, survey.key(), AutostartHold::held);
+        var held = InstanceReading.read(source, survey.key());
+        require(
+                held.isStopped() && held.isHeldFormOf(sent),
+                "transfer.touched",
+                survey.originalTitle());
+        sent = held;
+    }
+
+    private void verify() {
+        var arrived = InstanceReading.read(target, copy);
+        var differences =
+                Stream.concat(
+                                new WantedCopy(survey).differences(arrived).stream(),
+                                sent.snapshotsMissingIn(arrived).stream()
+                                        .map(name -> "snapshots/" + name))
+                        .toList();
+        require(differences.isEmpty(), "transfer.differs", String.join(", ", differences));
+        data.verifyVolumes();
+        if (survey.deletes()) {
+            compare(arrived);
+        }
+        if (survey.moves() && !survey.restarts()) {
+            requireOriginalUntouched();
+            releaseCopy();
+        }
+    }
+
+    private void compare(InstanceReading arrived) {
+        custody = Custody.NEITHER;
+        try {
+            data.compare(sent, arrived);
+            custody = Custody.ORIGINAL;
+        } finally {
+            if (Task.isStopped()) {
+                custody = Custody.ORIGINAL;
+            }
+        }
+    }
+
+    private void releaseCopy() {
+        custody = Custody.PASSING;
+        AutostartHold.apply(target, copy, AutostartHold::released);
+    }
+
+    private void requireOriginalUntouched() {
+        require(
+                InstanceReading.read(source, survey.key()).isUntouchedSince(sent),
+                "transfer.touched",
+                survey.originalTitle());
+    }
+
+    private void requireReplaceable() {
+        require(completed.contains(Stage.VERIFY), "transfer.unready", survey.copyTitle());
+        requireCopyReady();
+        requireOriginalUntouched();
+        // The exports take long, and a return to the original would lose what the copy writes.
+        custody = Custody.COPY;
+        data.requireUnwritten();
+        requireCopyReady();
+        requireOriginalUntouched();
+    }
+
+    private void requireCopyReady() {
+        var now = InstanceReading.read(target, copy);
+        require(
+                survey.restarts() ? now.instance().isRunning() : now.isStopped(),
+                "transfer.unready",
+                survey.copyTitle());
+    }
+
+    private void delete() {
+        OperationWaiter.finish(
+                source,
+                source.instances().delete(survey.key().project(), survey.key().name()),
+                TIMEOUT);
+        data.deleteVolumes();
+    }
+
+    private static void require(boolean holds, String key, String subject) {
+        if (!holds) {
+            throw new FailedException(Phrase.of(key, subject));
+        }
+    }
+
+    private List<Remark> recover() {
+        if (begun.contains(Stage.DELETE)) {
+            // The original may be partly deleted, so the verified copy stays in service.
+            return List.of(
+                    Remark.danger(
+                            "transfer.left.undeleted", survey.originalTitle(), survey.copyTitle()));
+        }
+        if (custody == Custody.COPY) {
+            return List.of(
+                    Remark.caution(
+                            "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
+        }
+        if (custody == Custody.PASSING && !stopCopy()) {
+            return List.of(
+                    Remark.danger(
+                            "transfer.left.mayRun", survey.originalTitle(), survey.copyTitle()));
+        }
+        var left =
+                new ArrayList<>(
+                        custody == Custody.NEITHER
+                                ? List.of(
+                                        Remark.danger(
+                                                "transfer.left.held",
+                                                survey.originalTitle(),
+                                                survey.copyTitle()))
+                                : List.of(restoreOriginal(), leftOnTarget()));
+        left.addAll(data.leftOnTarget());
+        return left;
+    }
+
+    /// Returns whether the copy is known to be stopped and held; both have the same addresses.
+    private boolean stopCopy() {
+        try {
+            var now = InstanceReading.find(target, copy);
+            if (now.isPresent() && !now.get().isStopped()) {
+                // A guest that is still booting ignores the request to shut down.
+                change(target, copy, new InstanceStateChange("stop", 0, true, false));
+            }
+            now.ifPresent(_ -> AutostartHold.apply(target, copy, AutostartHold::held));
+            return true;
+        } catch (ClientException | FailedException unknown) {
+            return false;
+        }
+    }
+
+    private Remark restoreOriginal() {
+        var title = survey.originalTitle();
+        try {
+            if (survey.moves()
+                    && begun.contains(Stage.SEND)
+                    && !AutostartHold.isHeld(survey.instance().config())) {
+                AutostartHold.apply(source, survey.key(), AutostartHold::released);
+            }
+            if (begun.contains(Stage.STOP)
+                    && !InstanceReading.read(source, survey.key()).instance().isUp()) {
+                change(source, survey.key(), POWER_ON);
+                return Remark.neutral("transfer.left.restarted", title);
+            }
+            return begun.contains(Stage.STOP) && !completed.contains(Stage.STOP)
+                    ? Remark.caution("copies.notStopped", title)
+                    : Remark.neutral("transfer.left.original", title);
+        } catch (ClientException | FailedException failure) {
+            return new Remark(
+                    Tone.DANGER, Phrase.of("transfer.left.stopped", title), ErrorTexts.of(failure));
+        }
+    }
+
+    private Remark leftOnTarget() {
+        var title = survey.copyTitle();
+        if (!begun.contains(Stage.SEND)) {
+            return Remark.neutral("transfer.left.unchanged", survey.target().name());
+        }
+        if (survey.earlier().isPresent()) {
+            return Remark.caution("transfer.left.partlyRefreshed", title);
+        }
+        try {
+            return InstanceReading.find(target, copy).isEmpty()
+                    ? Remark.neutral("transfer.left.nothing", title)
+                    : Remark.caution(
+                            completed.contains(Stage.VERIFY)
+                                    ? "transfer.left.verified"
+                                    : "transfer.left.unverified",
+                            title);
+        } catch (ClientException unknown) {
+            return Remark.caution("transfer.left.unknown", title);
+        }
+    }
+
+    private static void change(ServerApi server, InstanceKey instance, InstanceStateChange change) {
+        OperationWaiter.finish(
+                server,
+                server.instances().change(instance.project(), instance.name(), change),
+                TIMEOUT);
+    }
+}

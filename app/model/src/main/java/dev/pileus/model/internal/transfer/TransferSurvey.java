@@ -1,0 +1,273 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StoragePool;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.internal.backup.restore.ConfigRewrite;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.KeyTranslation;
+import dev.pileus.model.internal.backup.restore.MemberUpload;
+import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.transfer.TransferOptions.Kind;
+import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// What was read from both clusters for one transfer, and what follows from it.
+///
+/// @param earlier the instance that a refresh will overwrite
+/// @param upload how an archive reaches the copy's member
+/// @param translation adapts the configuration to the target, except for the pool
+record TransferSurvey(
+        TransferSource source,
+        InstanceReading original,
+        TransferTarget target,
+        Optional<InstanceReading> earlier,
+        ConfigRewrite translation,
+        NetworkRules networkRules,
+        MemberUpload upload,
+        TransferOptions options) {
+    /// The drivers that send each other their own streams, which keep all that the files have.
+    private static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
+
+    static TransferSurvey read(
+            String name,
+            ClusterConnection source,
+            InstanceKey key,
+            TransferTarget target,
+            TransferOptions options) {
+        var original = InstanceReading.read(source.api(), key);
+        var state = source.api().instances().state(key.project(), key.name());
+        long bytes =
+                InstanceReading.rootDisk(original.instance().expandedDevices())
+                        .map(root -> state.disk().get(root.getKey()))
+                        .map(disk -> Math.max(0, disk.usage()))
+                        .orElse(0L);
+        var product = source.server().product();
+        try (var connection = target.opener().get()) {
+            var rewrite =
+                    options.kind() == Kind.MOVE
+                            ? ConfigRewrite.NONE
+                            : ConfigRewrite.NONE.withIdentity(UUID.randomUUID().toString());
+            if (product != connection.server().product()) {
+                rewrite = rewrite.withKeys(KeyTranslation.read(connection.api(), target.image()));
+            }
+            var earlier =
+                    target.image()
+                            .instance(options.copy())
+                            .filter(_ -> options.kind() == Kind.REFRESH)
+                            .flatMap(_ -> InstanceReading.find(connection.api(), options.copy()));
+            var survey =
+                    new TransferSurvey(
+                            TransferSource.read(
+                                    name, source, original, bytes, options.kind() == Kind.MOVE),
+                            original,
+                            target,
+                            earlier,
+                            rewrite,
+                            NetworkRules.read(
+                                    source.api(),
+                                    original.instance(),
+                                    state,
+                                    connection.api(),
+                                    options.place().project()),
+                            MemberUpload.DIRECT,
+                            options);
+            var member = survey.place().member();
+            return survey.mode() == Mode.ARCHIVE
+                            && ImportPlan.members(target.image()).contains(member)
+                    ? survey.with(MemberUpload.to(connection.api(), member))
+                    : survey;
+        }
+    }
+
+    private TransferSurvey with(MemberUpload way) {
+        return new TransferSurvey(
+                source, original, target, earlier, translation, networkRules, way, options);
+    }
+
+    Instance instance() {
+        return original.instance();
+    }
+
+    InstanceKey key() {
+        return InstanceKey.of(instance());
+    }
+
+    String originalTitle() {
+        return source.name() + ":" + key().title();
+    }
+
+    String copyTitle() {
+        return target.name() + ":" + options.copy().title();
+    }
+
+    boolean moves() {
+        return options.kind() == Kind.MOVE;
+    }
+
+    /// Returns whether the original will be stopped, and the copy started.
+    boolean restarts() {
+        return moves() && instance().isRunning();
+    }
+
+    boolean crossesProducts() {
+        return source.server().product() != target.image().server().product();
+    }
+
+    ProjectRules targetRules() {
+        return ProjectRules.of(target.image(), options.place().project());
+    }
+
+    /// Returns why a move cannot compare everything, and will keep the original.
+    List<Phrase> uncomparable() {
+        var reasons = new ArrayList<Phrase>();
+        if (source.rules().blocksExports()) {
+            reasons.add(Phrase.of("transfer.blind.project", source.name()));
+        }
+        if (targetRules().blocksExports()) {
+            reasons.add(Phrase.of("transfer.blind.project", target.name()));
+        }
+        if (!Capabilities.of(source.server()).exportsShiftedAcls()
+                && Exportable.of(original).isShifted()) {
+            reasons.add(Phrase.of("transfer.blind.acls"));
+        }
+        return reasons;
+    }
+
+    /// Returns whether a move will compare the files, and delete the original if they are equal.
+    boolean deletes() {
+        return moves() && uncomparable().isEmpty();
+    }
+
+    List<VolumeCopy> volumes() {
+        var place = place();
+        return source.volumes().stream()
+                .map(one ->
+                        new VolumeCopy(
+                                one,
+                                target.volumePlace(
+                                        place.project(),
+                                        one.volume().name(),
+                                        pools().getOrDefault(one.pool(), one.pool()),
+                                        place.member())))
+                .toList();
+    }
+
+    /// Returns the volumes that only the original uses.
+    List<VolumeReading> deletedVolumes() {
+        return source.volumes().stream()
+                .filter(one -> deletes() && one.otherUsers(instance()).isEmpty())
+                .toList();
+    }
+
+    /// Returns whether the servers would send the files with rsync, which splits hard links and
+    /// drops ACLs and some extended attributes.
+    boolean serversLoseMetadata() {
+        var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
+        return !instance().isVirtualMachine()
+                && Capabilities.of(source.server()).migratesWithRsync()
+                && driver.filter(STREAMING::contains).filter(source.driver()::equals).isEmpty();
+    }
+
+    /// Returns the mode; `AUTO` stands for the first connection that the servers can make.
+    Mode mode() {
+        if (options.mode() != Mode.AUTO) {
+            return options.mode();
+        }
+        return crossesProducts() || (moves() && serversLoseMetadata() && allowsArchive())
+                ? Mode.ARCHIVE
+                : Mode.AUTO;
+    }
+
+    private boolean allowsArchive() {
+        return !source.rules().blocksExports()
+                && target.check(target.image()).importCaution(instance(), place()).isEmpty();
+    }
+
+    /// Returns where the copy will be. An earlier copy stays where it is.
+    ImportTarget place() {
+        var wanted = options.place();
+        var member =
+                earlier.map(one -> one.instance().location())
+                        .filter(_ -> target.image().server().environment().serverClustered());
+        return new ImportTarget(
+                wanted.project(),
+                wanted.name(),
+                earlier.map(InstanceReading::pool).orElseGet(this::newPool),
+                member.orElseGet(this::newMember));
+    }
+
+    /// Prefers the chosen member, then one that stores a volume named as an attached one. Volumes
+    /// that move need a member before the instance has one.
+    private String newMember() {
+        var wanted = options.place();
+        if (!source.volumes().isEmpty()) {
+            return target.member(wanted.member());
+        }
+        var home = target.image().definitions().home(wanted.project(), "features.storage.volumes");
+        var attached =
+                instance().expandedDevices().values().stream()
+                        .filter(DeviceFilters::isVolume)
+                        .map(VolumeReading::name)
+                        .toList();
+        var holders =
+                target.volumes().stream()
+                        .filter(one -> one.project().equals(home) && attached.contains(one.name()))
+                        .map(Entity.Volume::location)
+                        .sorted();
+        return Stream.concat(Stream.of(wanted.member()), holders)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Prefers the chosen pool, then one named as the original's, then that of the profiles.
+    private String newPool() {
+        var wanted = options.place();
+        if (!wanted.pool().isEmpty()) {
+            return wanted.pool();
+        }
+        return target.rootDisk(wanted.project(), instance().profiles())
+                .map(root -> root.getValue().get("pool"))
+                .filter(_ -> target.image().definitions().pool(original.pool()).isEmpty())
+                .orElse(original.pool());
+    }
+
+    /// Maps the root disk's pool, and those of moving volumes that the target lacks, to the copy's.
+    private Map<String, String> pools() {
+        var pool = place().pool();
+        var pools = new HashMap<>(Map.of(original.pool(), pool));
+        source.volumes().stream()
+                .filter(one -> target.image().definitions().pool(one.pool()).isEmpty())
+                .forEach(one -> pools.put(one.pool(), pool));
+        return pools;
+    }
+
+    /// Returns the translation with the pools. A moving volume that a profile attaches becomes the
+    /// copy's own device, since the target's profile cannot know it.
+    ConfigRewrite rewrite() {
+        var mapped = translation.withPools(pools());
+        var inherited = new HashMap<>(instance().expandedDevices());
+        inherited.keySet().removeAll(instance().devices().keySet());
+        inherited.values().removeIf(device -> !moves() || !DeviceFilters.isVolume(device));
+        return new ConfigRewrite(
+                mapped.keys(),
+                mapped.pools(),
+                mapped.networks(),
+                mapped.volumes(),
+                mapped.devices(inherited),
+                mapped.identity());
+    }
+}

@@ -1,0 +1,158 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.MemberState;
+import dev.pileus.api.Server;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ClusterMarks;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// The cluster that receives an instance, as it was read. No connection stays open in between.
+///
+/// @param opener connects, with the current marks of all saved connections to the cluster; throws
+///   [FailedException]
+public record TransferTarget(
+        String name,
+        ConnectionMark mark,
+        ClusterImage image,
+        Set<Entity.Volume> volumes,
+        Map<String, MemberState.Usage> standaloneSpace,
+        Supplier<ClusterConnection> opener) {
+    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
+
+    public TransferTarget {
+        volumes = Set.copyOf(volumes);
+        standaloneSpace = Map.copyOf(standaloneSpace);
+    }
+
+    /// Connects and reads; blocks.
+    ///
+    /// @throws FailedException if the cluster cannot be opened
+    public static TransferTarget read(
+            SavedConnection saved, Connector connector, ConnectionBook book, InstantSource time)
+            throws InterruptedException {
+        Supplier<ClusterConnection> opener = () -> open(saved, connector, book);
+        try (var connection = opener.get()) {
+            var image =
+                    FreshImage.read(
+                            connection.api(), EnumSet.allOf(Part.class), MEMBER_TIMEOUT, time);
+            return new TransferTarget(
+                    saved.name(),
+                    connection.mark(),
+                    image,
+                    TargetCheck.volumes(connection.api(), image),
+                    TargetCheck.standaloneSpace(connection.api(), image),
+                    opener);
+        }
+    }
+
+    private static ClusterConnection open(
+            SavedConnection saved, Connector connector, ConnectionBook book) {
+        var opening = connector.open(saved);
+        if (!(opening instanceof Opening.Opened(var connection))) {
+            throw new FailedException(
+                    Phrase.of(
+                            "transfer.unopened",
+                            saved.name(),
+                            new Phrase.Told(messages -> new OpeningTexts(messages).of(opening))));
+        }
+        connection.mark(new ClusterMarks(book, connector).of(connection));
+        return connection;
+    }
+
+    /// Connects for a change whose plan was confirmed, including its production mark.
+    ///
+    /// @throws FailedException if the cluster cannot be opened, or its marks or identity differ
+    ClusterConnection openForChange() {
+        var connection = opener.get();
+        var consent = mark.isProduction() ? Consent.NONE.onProduction() : Consent.NONE;
+        if (!PlanRunner.of(connection).refusals(consent).isEmpty()
+                || !isServedBy(connection.server())) {
+            connection.close();
+            throw new FailedException(Phrase.of("transfer.changed", name));
+        }
+        return connection;
+    }
+
+    /// Returns why nothing can be sent here from a cluster.
+    List<Remark> refusals(ClusterImage source) {
+        if (isServedBy(source.server())) {
+            return List.of(Remark.danger("transfer.sameCluster", name));
+        }
+        return mark.readOnly() ? List.of(Remark.danger("transfer.readOnly", name)) : List.of();
+    }
+
+    /// Returns a check of arrivals against a state of this cluster.
+    TargetCheck check(ClusterImage state) {
+        var check = new TargetCheck(state, state.definitions(), volumes);
+        check.useSpace(standaloneSpace);
+        return check;
+    }
+
+    /// Returns the chosen member, or else an online one, preferably the one that answers; empty on
+    /// a standalone server.
+    String member(String chosen) {
+        var online = ImportPlan.members(image);
+        var answering = image.server().environment().serverName();
+        if (!chosen.isEmpty() || image.members().isEmpty() || online.isEmpty()) {
+            return chosen;
+        }
+        return online.contains(answering) ? answering : online.getFirst();
+    }
+
+    /// Returns where a volume will be: in the project that owns it, and on no member if its pool is
+    /// shared.
+    ImportTarget volumePlace(String project, String volume, String pool, String member) {
+        var definitions = image.definitions();
+        boolean shared = definitions.pool(pool).filter(image.capabilities()::isShared).isPresent();
+        return new ImportTarget(
+                definitions.project(project).isEmpty()
+                        ? project
+                        : definitions.home(project, "features.storage.volumes"),
+                volume,
+                pool,
+                shared ? "" : member(member));
+    }
+
+    /// Returns whether a server presents this cluster's certificate.
+    boolean isServedBy(Server server) {
+        return server.environment()
+                .certificateFingerprint()
+                .equals(image.server().environment().certificateFingerprint());
+    }
+
+    /// Returns the root disk that these profiles give an instance here.
+    Optional<Map.Entry<String, Map<String, String>>> rootDisk(
+            String project, List<String> profiles) {
+        var definitions = image.definitions();
+        var home = definitions.home(project, "features.profiles");
+        return profiles.reversed().stream()
+                .flatMap(name -> definitions.profile(home, name).stream())
+                .flatMap(profile -> InstanceReading.rootDisk(profile.devices()).stream())
+                .findFirst();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleConsumer;
+
+/// The copy of one custom volume to another cluster, by an archive and never over another volume.
+record VolumeCopy(VolumeReading original, ImportTarget place) {
+    Entity.Volume copy() {
+        return new Entity.Volume(place.pool(), place.project(), place.name(), place.member());
+    }
+
+    String copyTitle() {
+        return place.pool() + "/" + place.name();
+    }
+
+    /// Returns the obstacles, which have the tone `DANGER`, and the cautions.
+    List<Remark> check(ClusterImage source, TargetCheck target) {
+        var found = new ArrayList<Remark>();
+        var taken = Remark.danger("definitions.name.taken", place.name());
+        for (var remark : target.addVolume(original.volume(), place, 0)) {
+            found.add(
+                    remark.equals(taken)
+                            ? Remark.danger("transfer.volume.taken", copyTitle())
+                            : remark);
+        }
+        Right.BACKUPS.refusal(original.entity(), source).ifPresent(found::add);
+        if (ProjectRules.of(source, original.volume().project()).blocksExports()) {
+            found.add(Remark.danger("transfer.rule.export", original.title()));
+        }
+        if (Exportable.of(original).isIso() && !source.capabilities().exportsIsoVolumes()) {
+            found.add(Remark.danger("transfer.volume.iso", original.title()));
+        }
+        return found;
+    }
+
+    /// Returns the files that were sent; blocks.
+    ExportTree send(ArchiveCopy archives, DoubleConsumer share) {
+        return archives.run(
+                Exportable.of(original), file -> ArchiveImport.ofVolume(file, place), share);
+    }
+
+    /// Reads the copy; blocks.
+    ///
+    /// @throws FailedException if it lacks a key or a snapshot
+    Exportable verify(ServerApi target) {
+        var arrived = VolumeReading.read(target, copy());
+        var missing = original.missingIn(arrived);
+        if (!missing.isEmpty()) {
+            throw new FailedException(
+                    Phrase.of("transfer.differs", copyTitle() + ": " + String.join(", ", missing)));
+        }
+        return Exportable.of(arrived);
+    }
+}

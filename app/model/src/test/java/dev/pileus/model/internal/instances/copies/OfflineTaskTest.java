@@ -1,0 +1,83 @@
+package dev.pileus.model.internal.instances.copies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.Json;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.instances.copies.OfflineTask.Power;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Covers the failures that real servers cannot be made to have at the right moment.
+class OfflineTaskTest {
+    private static final String WEB = "/1.0/instances/web";
+    private static final String STATE = WEB + "/state";
+    private static final String WAIT = "/1.0/operations/move/wait";
+
+    private final Script server =
+            Script.start()
+                    .answers(
+                            "GET " + WEB,
+                            Json.mapper().writeValueAsString(Guest.running("web").instance()))
+                    .answers(WEB + "/backups", "[]")
+                    .begins("POST " + WEB, "{\"id\":\"move\",\"status_code\":103}");
+
+    OfflineTaskTest() throws Exception {}
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void startsTheInstanceAgainAfterAFailedOperation() {
+        server.answers(STATE, "{}")
+                .answers(WAIT, "{\"id\":\"move\",\"status_code\":400,\"err\":\"No space left\"}");
+        assertThat(writes(Instant.EPOCH, Power.WILL_STOP))
+                .hasSize(3)
+                .last()
+                .asString()
+                .contains("start");
+    }
+
+    @Test
+    void leavesItStoppedWhileTheOutcomeIsUnknown() {
+        server.answers(STATE, "{}").refuses(WAIT, 404, "Operation not found");
+        assertThat(writes(Instant.EPOCH, Power.WILL_STOP))
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("POST");
+    }
+
+    @Test
+    void neitherForcesNorMovesAnInstanceThatDoesNotShutDown() {
+        server.refuses(STATE, 500, "context deadline exceeded");
+        assertThat(writes(Instant.EPOCH, Power.WILL_STOP))
+                .singleElement()
+                .asString()
+                .contains("\"force\":false");
+    }
+
+    @Test
+    void sparesAnInstanceThatWasStartedOrReplacedAfterThePlan() {
+        assertThat(writes(Instant.EPOCH, Power.IS_STOPPED)).isEmpty();
+        assertThat(writes(Instant.ofEpochSecond(1), Power.WILL_STOP)).isEmpty();
+    }
+
+    /// Runs a move that must fail, and returns its requests other than GET.
+    private List<String> writes(Instant createdAt, Power power) {
+        var move = new PoolMove("fast", new MoveLosses(List.of()));
+        var task = new OfflineTask(new InstanceKey("default", "web"), createdAt, power, move);
+        try (var client = server.client()) {
+            assertThatThrownBy(() -> task.run(client)).isInstanceOf(StepPlan.FailedException.class);
+        }
+        return server.requests().stream().filter(one -> !one.startsWith("GET")).toList();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.pileus.model.internal.resource;
+
+import static dev.pileus.model.internal.resource.SampleKind.LIST;
+import static dev.pileus.model.internal.resource.SampleKind.WEB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.client.ServerClient;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.internal.ApiObservers;
+import dev.pileus.model.store.internal.Observations;
+import dev.pileus.model.text.Phrase;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CollectionKindTest {
+    private static final SampleKind KIND = new SampleKind();
+    private static final PlanningContext CONTEXT = PlanningContext.of("");
+    private static final ConfigUpdate NEW = new ConfigUpdate("new", Map.of());
+    private static final String OLD = "{\"name\":\"web\",\"description\":\"old\",\"used_by\":[]}";
+    private static final Plannable CREATE = new ResourceRequest.Create(WEB, NEW);
+    private static final Plannable EDIT = new ResourceRequest.Edit(WEB, NEW, "");
+    private static final Plannable DELETE = ResourceRequest.deletion(WEB);
+
+    private final ClusterImage unlisted =
+            Scene.of(Software.INCUS_NEWEST, "m1").extension("sample").image();
+    private final ClusterImage listed = SampleKind.listed(unlisted, "old");
+    private Script script;
+    private ServerClient client;
+
+    @BeforeEach
+    void start() throws Exception {
+        script = Script.start();
+        client = script.client();
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        script.close();
+    }
+
+    @Test
+    void keepsTheLastListWithADoubtWhileItCannotBeRead() {
+        script.answers(LIST, "[" + OLD + "]").refuses(LIST, 500, "locked").answers(LIST, "[]");
+        assertThat(ApiObservers.ALL).hasAtLeastOneElementOfType(ResourceLists.Observer.class);
+        assertThat(KIND.doubt(unlisted)).containsInstanceOf(Doubt.Pending.class);
+        var failed = observe(observe(unlisted));
+        assertThat(KIND.find(WEB, failed)).isPresent();
+        assertThat(KIND.doubt(failed)).containsInstanceOf(Doubt.Unread.class);
+        assertThat(DELETE.plan(failed, CONTEXT).obstacles()).hasSize(1);
+        var emptied = observe(failed);
+        assertThat(KIND.in(emptied)).isEmpty();
+        assertThat(KIND.doubt(emptied)).isEmpty();
+    }
+
+    @Test
+    void asksNoServerThatLacksTheExtension() {
+        var image = observe(Scene.of(Software.INCUS_NEWEST, "m1").image());
+        assertThat(script.requests()).noneMatch(request -> request.contains(LIST));
+        assertThat(KIND.doubt(image)).isEmpty();
+        assertThat(CREATE.plan(image, CONTEXT).obstacles()).hasSize(1);
+    }
+
+    @Test
+    void refusesATakenNameAUsedResourceAndAnotherKind() {
+        assertThat(CREATE.plan(listed, CONTEXT).obstacles()).hasSize(1);
+        assertThat(
+                        DELETE.plan(SampleKind.listed(unlisted, "", "/1.0/instances/a"), CONTEXT)
+                                .obstacles())
+                .hasSize(1);
+        assertThatThrownBy(() -> new ResourceRequest.Delete(List.of(new Entity.Project("web"))))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new ResourceRequest.Create(WEB, WEB))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void creationAndDeletionUndoEachOther() {
+        script.answers(LIST, "{}").answers(LIST + "/web", "{}");
+        undo(undo(run(CREATE.plan(unlisted, CONTEXT)), listed), unlisted);
+        assertThat(script.requests())
+                .satisfiesExactly(
+                        one ->
+                                assertThat(one)
+                                        .contains("POST " + LIST + " ", "\"name\":\"web\"", "new"),
+                        one -> assertThat(one).isEqualTo("DELETE " + LIST + "/web"),
+                        one -> assertThat(one).contains("POST " + LIST + " ", "old"));
+    }
+
+    @Test
+    void undoesAnEdit() {
+        script.answers(LIST + "/web", OLD).answers(LIST + "/web", OLD.replace("old", "new"));
+        undo(run(EDIT.plan(listed, CONTEXT)), SampleKind.listed(unlisted, "new"));
+        assertThat(script.requests())
+                .filteredOn(one -> one.startsWith("PUT"))
+                .satisfiesExactly(
+                        one -> assertThat(one).contains("new"),
+                        one -> assertThat(one).contains("old"));
+    }
+
+    @Test
+    void overwritesNoConcurrentEdit() {
+        script.answers(LIST + "/web", OLD.replace("old", "theirs"));
+        assertThat(run(EDIT.plan(listed, CONTEXT)).isDone()).isFalse();
+        assertThat(script.requests()).isNotEmpty().allMatch(one -> one.startsWith("GET"));
+    }
+
+    private ClusterImage observe(ClusterImage image) {
+        return Observations.add(
+                image, new ResourceLists.Observer().observe(client, image, InstantSource.system()));
+    }
+
+    private PlannedChange.Outcome undo(PlannedChange.Outcome outcome, ClusterImage image) {
+        return run(outcome.followUp().orElseThrow().change().apply(image));
+    }
+
+    private PlannedChange.Outcome run(PlannedChange plan) {
+        return new PlanRunner(client, () -> ConnectionMark.NONE)
+                .run(
+                        plan,
+                        Consent.to(plan),
+                        new PlannedChange.Progress() {
+                            @Override
+                            public void tell(Phrase what, double share) {}
+
+                            @Override
+                            public void tell(Object row, PlanSheet.State state) {}
+                        });
+    }
+}

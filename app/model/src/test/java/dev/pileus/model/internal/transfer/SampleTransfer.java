@@ -1,0 +1,90 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.backup.restore.ConfigRewrite;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.MemberUpload;
+import dev.pileus.model.internal.transfer.TransferOptions.Kind;
+import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Remark;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Builds the survey of a transfer of `web` from cluster `a` to `b`.
+final class SampleTransfer {
+    static final Guest WEB =
+            Guest.running("web")
+                    .with("volatile.uuid", "u1")
+                    .device("root", "type=disk", "path=/", "pool=local");
+
+    private SampleTransfer() {}
+
+    static Scene cluster() {
+        return Scene.of(Software.INCUS_NEWEST, "m1").pool("local", "btrfs");
+    }
+
+    static TransferSurvey survey(Kind kind, Guest original, Scene target) {
+        return survey(kind, original, target, source("btrfs", Map.of()));
+    }
+
+    static TransferSource source(String driver, Map<String, String> project) {
+        return new TransferSource(
+                "a",
+                cluster().image().server(),
+                new ProjectRules(project),
+                driver,
+                0,
+                List.of(),
+                Map.of());
+    }
+
+    static TransferSurvey survey(Kind kind, Guest original, Scene target, TransferSource source) {
+        var image = target.image();
+        var options =
+                new TransferOptions(
+                        kind,
+                        Mode.AUTO,
+                        new ImportTarget("default", "web", "", ""),
+                        Path.of("unused"));
+        return new TransferSurvey(
+                source,
+                reading(original.instance()),
+                new TransferTarget(
+                        "b",
+                        ConnectionMark.NONE,
+                        image,
+                        Set.of(),
+                        Map.of(),
+                        () -> {
+                            throw new AssertionError("connected");
+                        }),
+                image.instance(options.copy())
+                        .filter(_ -> kind == Kind.REFRESH)
+                        .map(SampleTransfer::reading),
+                ConfigRewrite.NONE,
+                NetworkRules.NONE,
+                MemberUpload.DIRECT,
+                options);
+    }
+
+    static InstanceReading reading(Instance instance) {
+        return new InstanceReading(instance, List.of(), List.of());
+    }
+
+    static String text(List<Remark> remarks) {
+        var messages = new Messages(Language.ENGLISH, Clock.systemUTC());
+        return remarks.stream()
+                .map(one -> messages.text(one.sentences()))
+                .collect(Collectors.joining("\n"));
+    }
+}
