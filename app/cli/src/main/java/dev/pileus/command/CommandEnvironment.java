@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ConfigDirectory;
-import dev.pileus.model.connections.internal.Browser;
+import dev.pileus.model.internal.connections.Browser;
 import dev.pileus.model.internal.fleet.RunningSandbox;
 import dev.pileus.model.internal.text.SubstitutingWriter;
 import dev.pileus.model.text.Language;

@@ -2,10 +2,10 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;

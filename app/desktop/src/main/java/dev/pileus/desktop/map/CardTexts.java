@@ -1,13 +1,13 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.state.JoinTimes;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.JoinTimes;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.internal.Restarts;
+import dev.pileus.model.internal.state.Restarts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;

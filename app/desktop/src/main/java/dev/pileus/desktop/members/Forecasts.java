@@ -1,6 +1,7 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.members.QuorumTexts;
@@ -10,7 +11,6 @@ import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.internal.OwnWorkGuard;
 import dev.pileus.model.store.ClusterImage;

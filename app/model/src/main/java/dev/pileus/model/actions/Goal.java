@@ -1,6 +1,7 @@
 package dev.pileus.model.actions;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
@@ -8,7 +9,6 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Set;

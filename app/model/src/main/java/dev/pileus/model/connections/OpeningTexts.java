@@ -2,7 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
-import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Messages;

@@ -1,11 +1,11 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.model.internal.state.JoinTimes;
 import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.JoinTimes;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;

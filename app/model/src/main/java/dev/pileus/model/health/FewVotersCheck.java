@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;

@@ -2,15 +2,15 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
+import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.RestoreMode;
-import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Collectors;

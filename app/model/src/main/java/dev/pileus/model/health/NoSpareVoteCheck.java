@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.internal.OwnWork;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -1,9 +1,9 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;

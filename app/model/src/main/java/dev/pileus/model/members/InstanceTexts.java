@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Reason;
@@ -7,7 +8,6 @@ import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.internal.PlacementGroups;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.Destination.Obstacle;
@@ -12,7 +13,6 @@ import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.plan.internal.start.ArrivalMode;
-import dev.pileus.model.plan.internal.start.StartForecast;
-import dev.pileus.model.plan.internal.start.StartRisk;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.List;

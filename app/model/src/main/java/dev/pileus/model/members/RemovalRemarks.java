@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -2,9 +2,9 @@ package dev.pileus.model.operations;
 
 import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.operations.OperationWork.Verb;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.internal.OperationKind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.internal.PlacementGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

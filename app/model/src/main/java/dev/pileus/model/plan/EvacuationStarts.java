@@ -1,10 +1,10 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.plan.internal.start.ArrivalMode;
-import dev.pileus.model.plan.internal.start.StartForecast;
-import dev.pileus.model.plan.internal.start.StartForecast.Prospect;
-import dev.pileus.model.plan.internal.start.StartRisk;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartForecast.Prospect;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.state.PlacementGroups;
+import dev.pileus.model.internal.state.PlacementGroups.Name;
+import dev.pileus.model.internal.state.PlacementGroups.Rule;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.PlacementGroups;
-import dev.pileus.model.store.internal.PlacementGroups.Name;
-import dev.pileus.model.store.internal.PlacementGroups.Rule;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.LeftoverInstances.AutoStart;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
-import dev.pileus.model.plan.internal.start.ArrivalMode;
-import dev.pileus.model.plan.internal.start.StartForecast;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;

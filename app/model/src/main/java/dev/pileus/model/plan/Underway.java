@@ -2,11 +2,11 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
+import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.OperationKind;
 import java.util.List;
 
 /// Detects evacuations and restores in progress. Checks the operations too, because older servers

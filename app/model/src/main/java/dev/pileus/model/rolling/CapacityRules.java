@@ -1,6 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.health.Headroom;
+import dev.pileus.model.internal.forecast.start.JointEvacuation;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
@@ -8,8 +10,6 @@ import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.plan.internal.start.JointEvacuation;
-import dev.pileus.model.plan.internal.start.StartRisk;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.connections.internal.Troubles;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;

@@ -3,8 +3,8 @@ package dev.pileus.model.store;
 import dev.pileus.api.Event;
 import dev.pileus.api.Event.Lifecycle;
 import dev.pileus.api.Operation;
+import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.OperationKind;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.pileus.model.store;
 
+import dev.pileus.model.internal.state.ApiObserver;
+import dev.pileus.model.internal.state.ApiObservers;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.ApiObserver;
-import dev.pileus.model.store.internal.ApiObservers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

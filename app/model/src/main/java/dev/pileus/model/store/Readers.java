@@ -1,10 +1,10 @@
 package dev.pileus.model.store;
 
 import dev.pileus.api.Server;
+import dev.pileus.model.internal.state.ApiObserver;
 import dev.pileus.model.store.LiveCluster.LinkWatch;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.ApiObserver;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;

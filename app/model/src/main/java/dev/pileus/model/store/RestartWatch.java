@@ -2,7 +2,7 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.store.internal.Restarts;
+import dev.pileus.model.internal.state.Restarts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -21,7 +21,7 @@ import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.cloud.wire.TlsConnection;
 import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.store.ClientSource;

@@ -2,9 +2,9 @@ package dev.pileus.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.internal.MarkedImages;
-import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.plan.internal.RunProgress.Stage;
+import dev.pileus.model.internal.forecast.MarkedImages;
+import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.forecast.RunProgress.Stage;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.ClusterImage;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.pileus.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.Observations;
-import dev.pileus.model.store.internal.PlacementGroups;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.forecast.MarkedImages;
+import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.forecast.RunProgress.Stage;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.plan.internal.MarkedImages;
-import dev.pileus.model.plan.internal.OwnWork;
-import dev.pileus.model.plan.internal.RunProgress;
-import dev.pileus.model.plan.internal.RunProgress.Stage;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;

@@ -2,17 +2,17 @@ package dev.pileus.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.state.ApiObservers;
+import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.IdentityView;
+import dev.pileus.model.internal.state.IdentityView.Extent;
+import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.internal.ApiObservers;
-import dev.pileus.model.store.internal.Availability;
-import dev.pileus.model.store.internal.IdentityView;
-import dev.pileus.model.store.internal.IdentityView.Extent;
-import dev.pileus.model.store.internal.MeasuredUsage;
-import dev.pileus.model.store.internal.Observations;
-import dev.pileus.model.store.internal.PlacementGroups;
 import dev.pileus.testkit.Slow;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.pileus.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.model.store.internal.Observations;
 import org.junit.jupiter.api.Test;
 
 class ObservationsTest {

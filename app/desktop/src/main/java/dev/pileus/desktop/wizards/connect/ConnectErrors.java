@@ -9,7 +9,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;

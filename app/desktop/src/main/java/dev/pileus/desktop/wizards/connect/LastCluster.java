@@ -12,7 +12,7 @@ import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;

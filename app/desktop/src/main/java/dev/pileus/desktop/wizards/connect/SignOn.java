@@ -13,7 +13,7 @@ import dev.pileus.model.connections.CommandLineLogin.LoginException;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.connections.internal.Browser;
+import dev.pileus.model.internal.connections.Browser;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -1,4 +1,4 @@
-/// What other features need of a connection. Not API.
+/// Types that released signatures name, and that therefore cannot move. Takes no new types.
 @NullMarked
 package dev.pileus.model.connections.internal;
 

@@ -1,4 +1,4 @@
-/// Estimates that the health checks share with other features. Not API.
+/// Types that released signatures name, and that therefore cannot move. Takes no new types.
 @NullMarked
 package dev.pileus.model.health.internal;
 

@@ -4,7 +4,7 @@ import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
-import dev.pileus.model.connections.internal.Troubles;
+import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.fleet.ClusterSummary.Recovery;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;

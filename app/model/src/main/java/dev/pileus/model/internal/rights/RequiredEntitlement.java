@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.rights;
 
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.state.Grant;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
-import dev.pileus.model.store.internal.Grant;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;

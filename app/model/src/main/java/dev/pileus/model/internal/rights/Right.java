@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.rights;
 
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
-import dev.pileus.model.store.internal.IdentityView;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,4 +1,4 @@
-/// Evidence for verdicts that the released types have no case for. Not API.
+/// Types that released signatures name, and that therefore cannot move. Takes no new types.
 @NullMarked
 package dev.pileus.model.plan.internal;
 

@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling.internal;
 
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.services.internal.HostAnswers;
 import dev.pileus.model.services.internal.HostStatements;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.Observations;
 import java.util.Collection;
 import java.util.Optional;
 

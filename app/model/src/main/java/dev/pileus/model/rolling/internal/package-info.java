@@ -1,4 +1,4 @@
-/// The parts of rolling maintenance that only the console itself uses. Not API.
+/// Types that released signatures name, and that therefore cannot move. Takes no new types.
 @NullMarked
 package dev.pileus.model.rolling.internal;
 

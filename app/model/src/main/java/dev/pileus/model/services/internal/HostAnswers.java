@@ -1,10 +1,10 @@
 package dev.pileus.model.services.internal;
 
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.internal.Observations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

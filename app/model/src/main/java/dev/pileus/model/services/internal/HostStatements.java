@@ -2,9 +2,9 @@ package dev.pileus.model.services.internal;
 
 import dev.pileus.api.Network;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

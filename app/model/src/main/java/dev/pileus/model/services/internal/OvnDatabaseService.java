@@ -1,13 +1,13 @@
 package dev.pileus.model.services.internal;
 
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.services.internal.ServiceAnswer.Fault;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.ParallelReads;
 import dev.pileus.model.store.UnreadPart;
-import dev.pileus.model.store.internal.OvnStates;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;

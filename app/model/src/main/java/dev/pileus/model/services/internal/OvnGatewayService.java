@@ -1,9 +1,9 @@
 package dev.pileus.model.services.internal;
 
+import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
-import dev.pileus.model.store.internal.OvnStates;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

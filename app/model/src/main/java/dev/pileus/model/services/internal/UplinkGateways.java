@@ -2,9 +2,9 @@ package dev.pileus.model.services.internal;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Network;
+import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.internal.OvnStates;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

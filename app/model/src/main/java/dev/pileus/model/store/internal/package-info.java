@@ -1,4 +1,4 @@
-/// Observations of a cluster that the released image has no component for. Not API.
+/// Types that released signatures name, and that therefore cannot move. Takes no new types.
 @NullMarked
 package dev.pileus.model.store.internal;
 

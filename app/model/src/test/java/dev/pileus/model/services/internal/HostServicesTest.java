@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.Scene;
@@ -12,8 +14,6 @@ import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.Observations;
-import dev.pileus.model.store.internal.OvnStates;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

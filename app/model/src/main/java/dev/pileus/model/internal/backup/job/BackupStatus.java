@@ -2,8 +2,8 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.internal.Observations;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;

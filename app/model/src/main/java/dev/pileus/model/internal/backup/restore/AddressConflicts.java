@@ -4,7 +4,7 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.base.internal.Subnet;
-import dev.pileus.model.plan.internal.start.ProxyListener;
+import dev.pileus.model.internal.forecast.start.ProxyListener;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;

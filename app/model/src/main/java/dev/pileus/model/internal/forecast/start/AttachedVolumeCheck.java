@@ -1,0 +1,98 @@
+package dev.pileus.model.internal.forecast.start;
+
+import dev.pileus.api.Project;
+import dev.pileus.api.StoragePool;
+import dev.pileus.model.internal.forecast.start.Arrival.Device;
+import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.store.ClusterImage;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the volumes of local pools that an instance needs and its target lacks. A volume of the
+/// same name on the target satisfies the server.
+final class AttachedVolumeCheck implements StartCheck {
+    private static final String CUSTOM = "/volumes/custom/";
+
+    private final ClusterImage image;
+    private final Map<String, Set<LocalVolume>> byPool = new HashMap<>();
+
+    private record LocalVolume(String project, String name, String member) {}
+
+    AttachedVolumeCheck(ClusterImage image) {
+        this.image = image;
+    }
+
+    @Override
+    public boolean coversCopy() {
+        return image.capabilities().checksVolumesBeforeMove();
+    }
+
+    @Override
+    public boolean concerns(Arrival arrival) {
+        return arrival.devices("disk").anyMatch(disk -> !disk.migrates());
+    }
+
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+        return arrival.devices("disk")
+                .filter(disk -> arrival.moves() && !disk.migrates() && isMissing(arrival, disk))
+                .map(disk ->
+                        Cause.certain("plan.start.volume", disk.get("pool") + "/" + volume(disk)))
+                .map(cause -> coversCopy() ? cause.duringCopy() : cause);
+    }
+
+    private boolean isMissing(Arrival arrival, Device disk) {
+        var project =
+                image.definitions().home(arrival.instance().project(), "features.storage.volumes");
+        return image.definitions()
+                .pool(disk.get("pool"))
+                .filter(pool -> !image.capabilities().isShared(pool))
+                .filter(pool ->
+                        !volumes(pool)
+                                .contains(new LocalVolume(project, volume(disk), arrival.target())))
+                .isPresent();
+    }
+
+    private Set<LocalVolume> volumes(StoragePool pool) {
+        return byPool.computeIfAbsent(
+                pool.name(),
+                _ ->
+                        pool.usedBy().stream()
+                                .filter(url -> url.contains(CUSTOM))
+                                .flatMap(url -> parse(url).stream())
+                                .collect(Collectors.toSet()));
+    }
+
+    private static Optional<LocalVolume> parse(String url) {
+        try {
+            var uri = URI.create(url);
+            var name = String.valueOf(uri.getPath()).replaceFirst(".*" + CUSTOM, "");
+            return parameter(uri, "target=")
+                    .map(member ->
+                            new LocalVolume(
+                                    parameter(uri, "project=").orElse(Project.DEFAULT),
+                                    name,
+                                    member));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> parameter(URI uri, String prefix) {
+        return Stream.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1))
+                .filter(one -> one.startsWith(prefix))
+                .map(one -> one.substring(prefix.length()))
+                .findFirst();
+    }
+
+    /// Returns the volume's name, without the path inside it that a source may add.
+    private static String volume(Device disk) {
+        return disk.get("source").split("/", -1)[0];
+    }
+}

@@ -1,0 +1,49 @@
+package dev.pileus.model.internal.forecast.start;
+
+import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.store.ClusterImage;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds what a target lacks for a virtual machine: QEMU, or CPU threads.
+record HypervisorCheck(ClusterImage image) implements StartCheck {
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
+
+    @Override
+    public boolean coversCopy() {
+        return true;
+    }
+
+    @Override
+    public boolean concerns(Arrival arrival) {
+        return arrival.instance().isVirtualMachine();
+    }
+
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+
+        if (Availability.lacksQemu(image, arrival.target())) {
+            var cause = Cause.certain("plan.start.qemu", "");
+            return Stream.of(arrival.moves() ? cause.duringCopy() : cause);
+        }
+        var limit = arrival.instance().setting("limits.cpu");
+        int threads = image.processorsOf(arrival.target());
+        return threads > 0
+                        && threads < needed(limit)
+                        && threads < image.processorsOf(arrival.instance().location())
+                ? Stream.of(Cause.possible("plan.start.cpu", limit))
+                : Stream.empty();
+    }
+
+    /// Returns the threads that a host needs for a count such as `4`, or a set such as `0-3,8`.
+    private static int needed(String limit) {
+        int highest =
+                NUMBER.matcher(limit)
+                        .results()
+                        .mapToInt(one -> Integer.parseInt(one.group()))
+                        .max()
+                        .orElse(0);
+        return NUMBER.matcher(limit).matches() || limit.contains("=") ? highest : highest + 1;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.pileus.model.internal.forecast.start;
+
+import dev.pileus.api.Project;
+import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.store.ClusterImage;
+import java.util.stream.Stream;
+
+/// Finds the networks of an instance that are down on its target, and the host interfaces that are
+/// missing there.
+record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, HostUsage usage)
+        implements StartCheck {
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+        var project = image.definitions().home(arrival.instance().project(), "features.networks");
+        return arrival.devices("nic")
+                .flatMap(nic ->
+                        nic.get("network").isEmpty()
+                                ? parent(arrival, nic.get("parent"))
+                                : network(arrival.target(), project, nic.get("network")));
+    }
+
+    private Stream<Cause> network(String target, String project, String name) {
+        return switch (availability.ofNetwork(target, project, name)) {
+            case AVAILABLE -> Stream.empty();
+            case MISSING -> Stream.of(Cause.certain("plan.start.networkParent", name));
+            case UNKNOWN -> Stream.of(Cause.unreadStatus(name));
+            case UNAVAILABLE -> {
+                // A restore first tries again to start the member's networks.
+                boolean retried = image.isInMaintenance(target);
+                var cause = Cause.certain("plan.start.network", name);
+                yield Stream.of(retried ? cause.doubted() : cause);
+            }
+        };
+    }
+
+    private Stream<Cause> parent(Arrival arrival, String name) {
+        if (name.isEmpty()) {
+            return Stream.empty();
+        }
+        if (image.definitions().network(Project.DEFAULT, name).isPresent()) {
+            return network(arrival.target(), Project.DEFAULT, name);
+        }
+        return switch (Availability.ofInterface(image, arrival.target(), name)) {
+            case AVAILABLE -> Stream.empty();
+            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.interface", name));
+            case UNKNOWN ->
+                    arrival.isHome() || usage.includes(arrival.target(), name)
+                            ? Stream.empty()
+                            : Stream.of(Cause.possible(HostDeviceCheck.UNSEEN, name));
+        };
+    }
+}

@@ -1,0 +1,41 @@
+package dev.pileus.model.internal.forecast.start;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.server.Capabilities;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+
+/// Finds the settings that servers accept on a running instance, but refuse at its next start.
+record StartSettingsCheck(Capabilities capabilities) implements StartCheck {
+    @Override
+    public boolean concerns(Arrival arrival) {
+        return check(arrival).findAny().isPresent();
+    }
+
+    @Override
+    public Stream<Cause> check(Arrival arrival) {
+        var instance = arrival.instance();
+        var needed = new ArrayList<String>();
+        if (Flags.isOn(instance.setting("security.protection.start"))) {
+            needed.add("security.protection.start=false");
+        }
+        if (instance.isVirtualMachine()) {
+            if (isOff(instance, "image.requirements.secureboot")
+                    && !isOff(instance, "security.secureboot")
+                    && instance.setting("boot.mode").isEmpty()) {
+                needed.add("security.secureboot=false");
+            }
+        } else if (capabilities.enforcesImageNesting()
+                && Flags.isOn(instance.setting("image.requirements.nesting"))
+                && !Flags.isOn(instance.setting("security.nesting"))) {
+            needed.add("security.nesting=true");
+        }
+        return needed.stream().map(setting -> Cause.certain("plan.start.setting", setting));
+    }
+
+    private static boolean isOff(Instance instance, String key) {
+        return !instance.setting(key).isEmpty() && !Flags.isOn(instance.setting(key));
+    }
+}

@@ -1,0 +1,26 @@
+package dev.pileus.model.internal.state;
+
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/// The registry of all [ApiObserver]s. Those of packages that depend on the store are services.
+public final class ApiObservers {
+    public static final List<ApiObserver> ALL =
+            Stream.concat(
+                            Stream.of(
+                                    new OvnObserver(),
+                                    JoinTimes.OBSERVER,
+                                    new AvailabilityObserver(),
+                                    new UsageObserver(),
+                                    new EvacuatedBackups.Observer(),
+                                    new PlacementGroups.Observer(),
+                                    new IdentityView.Observer()),
+                            ServiceLoader.load(
+                                            ApiObserver.class, ApiObserver.class.getClassLoader())
+                                    .stream()
+                                    .map(ServiceLoader.Provider::get))
+                    .toList();
+
+    private ApiObservers() {}
+}

@@ -1,0 +1,15 @@
+package dev.pileus.model.internal.state;
+
+import dev.pileus.model.store.ClusterImage;
+import java.util.Set;
+
+/// The evacuated members whose host or daemon was seen to restart during this maintenance.
+public record Restarts(Set<String> members) {
+    public Restarts {
+        members = Set.copyOf(members);
+    }
+
+    public static Restarts in(ClusterImage image) {
+        return Observations.of(image).get(Restarts.class).orElse(new Restarts(Set.of()));
+    }
+}
