@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.BackupScope;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.ArrayList;

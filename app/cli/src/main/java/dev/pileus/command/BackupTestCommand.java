@@ -6,7 +6,7 @@ import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.testkit.RealCluster;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.internal.backup.run.Capture;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

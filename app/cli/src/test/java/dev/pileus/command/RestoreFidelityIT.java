@@ -9,7 +9,7 @@ import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
-import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.IncusCluster;

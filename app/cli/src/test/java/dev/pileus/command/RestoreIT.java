@@ -3,8 +3,8 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.BackupVerifier;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

@@ -14,7 +14,7 @@ import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupSchedule;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;

@@ -3,8 +3,8 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop;
 
 import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.internal.backup.run.BackupDefinitions;
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupDefinitions;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

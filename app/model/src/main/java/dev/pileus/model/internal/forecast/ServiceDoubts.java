@@ -30,7 +30,8 @@ public final class ServiceDoubts {
                 .toList();
     }
 
-    public static List<Doubt> of(Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
+    public static List<Doubt> of(
+            Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
         return answers.entrySet().stream()
                 .filter(one -> !one.getValue().isYes())
                 .map(one ->

@@ -21,7 +21,7 @@ import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.internal.backup.job.BackupCoverage;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.RecordedRun;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.fleet.ClusterSummary.Condition;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;

@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.DamageMark;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.DamageMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.job;
 
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.util.HashMap;
 import java.util.Map;
 

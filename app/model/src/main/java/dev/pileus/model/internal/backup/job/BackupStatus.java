@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;

@@ -7,7 +7,7 @@ import dev.pileus.api.Server;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.internal.backup.run.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupManifest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.Path;

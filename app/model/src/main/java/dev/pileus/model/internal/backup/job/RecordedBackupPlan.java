@@ -7,7 +7,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.run.BackupPlan;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.backup.job;
 
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

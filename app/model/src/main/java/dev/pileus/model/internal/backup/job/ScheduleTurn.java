@@ -2,7 +2,7 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;

@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import java.time.Duration;
 
 /// What the user asks of a backup test.

@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.proof;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;

@@ -4,7 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;

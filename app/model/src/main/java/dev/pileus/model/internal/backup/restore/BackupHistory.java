@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
-import dev.pileus.model.internal.backup.run.BackupVerifier;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupVerifier;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

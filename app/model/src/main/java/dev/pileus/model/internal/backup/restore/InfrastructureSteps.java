@@ -8,7 +8,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;

@@ -4,7 +4,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.exports.ImportPlan;
-import dev.pileus.model.internal.backup.run.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.forecast.ProcessorArchitectures;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;

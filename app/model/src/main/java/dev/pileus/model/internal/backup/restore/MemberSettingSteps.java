@@ -7,7 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.internal.backup.run.SavedSettings;
+import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

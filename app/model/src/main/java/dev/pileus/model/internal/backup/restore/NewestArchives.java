@@ -3,11 +3,11 @@ package dev.pileus.model.internal.backup.restore;
 import static dev.pileus.model.internal.backup.restore.BackupHistory.manifest;
 
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
-import dev.pileus.model.internal.backup.run.BackupScope;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

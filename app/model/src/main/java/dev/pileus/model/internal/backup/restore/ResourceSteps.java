@@ -3,7 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.internal.backup.run.BackupDefinitions.Resource;
+import dev.pileus.model.internal.backup.store.BackupDefinitions.Resource;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -2,7 +2,7 @@ package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,10 +1,10 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.Capture;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

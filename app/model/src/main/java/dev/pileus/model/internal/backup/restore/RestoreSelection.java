@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import java.util.Optional;
 
 /// What to restore from a backup. An empty component matches any value.

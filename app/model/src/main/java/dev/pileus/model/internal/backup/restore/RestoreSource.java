@@ -1,12 +1,12 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
-import dev.pileus.model.internal.backup.run.BackupDefinitions;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupScope;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupDefinitions;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.client.SettingRules;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
-import dev.pileus.model.internal.backup.run.SavedSettings;
+import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.ServerKeys;

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.SavedSettings;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;

@@ -2,8 +2,8 @@ package dev.pileus.model.internal.backup.retention;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;

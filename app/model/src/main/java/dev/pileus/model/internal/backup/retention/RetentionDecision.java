@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.retention;
 
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.backup.retention;
 
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Clock;

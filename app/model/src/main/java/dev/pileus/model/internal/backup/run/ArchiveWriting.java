@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.server.Capabilities;
 import java.util.List;

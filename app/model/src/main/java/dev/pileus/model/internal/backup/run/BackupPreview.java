@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -2,6 +2,9 @@ package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.store.ArchiveFormat;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.store.ArchiveFormat;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.run;
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
+import dev.pileus.model.internal.backup.store.Capture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.run;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.backup.run.CaptureGroup.Disk;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

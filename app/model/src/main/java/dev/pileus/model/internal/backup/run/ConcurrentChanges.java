@@ -2,7 +2,8 @@ package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -8,6 +8,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

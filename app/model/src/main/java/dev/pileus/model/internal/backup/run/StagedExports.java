@@ -5,6 +5,8 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.OwnerFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.client.ClientException;
+import dev.pileus.model.internal.backup.store.BackupOmission;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -1,4 +1,4 @@
-/// Backups of a cluster in a local folder: their format, and taking, listing and verifying them.
+/// Takes a backup. `BackupPlan` is the entry point.
 @NullMarked
 package dev.pileus.model.internal.backup.run;
 

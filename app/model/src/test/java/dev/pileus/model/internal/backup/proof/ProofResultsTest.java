@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
 import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

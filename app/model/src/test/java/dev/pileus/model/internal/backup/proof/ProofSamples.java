@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupScope;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.plan.Guest;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Profile;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
-import dev.pileus.model.internal.backup.run.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.plan.Guest;
 import java.io.IOException;
 import java.nio.file.Files;

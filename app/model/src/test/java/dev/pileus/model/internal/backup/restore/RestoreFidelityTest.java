@@ -3,8 +3,8 @@ package dev.pileus.model.internal.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Project;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;

@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.backup.run.BackupAttachment;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupAttachment;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

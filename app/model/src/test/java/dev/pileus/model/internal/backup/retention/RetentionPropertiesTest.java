@@ -5,10 +5,10 @@ import static dev.pileus.model.internal.backup.retention.ArchiveFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupScope;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

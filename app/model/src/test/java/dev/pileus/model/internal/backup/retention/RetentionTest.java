@@ -4,11 +4,11 @@ import static dev.pileus.model.internal.backup.retention.ArchiveFixture.ENGLISH;
 import static dev.pileus.model.internal.backup.retention.ArchiveFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.BackupOmission;
-import dev.pileus.model.internal.backup.run.BackupScope;
-import dev.pileus.model.internal.backup.run.BackupVerifier;
-import dev.pileus.model.internal.backup.run.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupVerifier;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static dev.pileus.model.internal.backup.retention.ArchiveFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.model.internal.backup.run.BackupFolder;
-import dev.pileus.model.internal.backup.run.BackupItem;
-import dev.pileus.model.internal.backup.run.BackupManifest;
-import dev.pileus.model.internal.backup.run.BackupVerifier;
-import dev.pileus.model.internal.backup.run.StoredBackup;
-import dev.pileus.model.internal.backup.run.ThinnedDraft;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupVerifier;
+import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.store.ThinnedDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

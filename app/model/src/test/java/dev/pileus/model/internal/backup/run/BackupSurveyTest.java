@@ -2,7 +2,9 @@ package dev.pileus.model.internal.backup.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.run.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.store.LxdStandIn;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.backup.run.Consistency.Mode;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.store.LxdStandIn;
 import java.nio.file.Path;
 import java.time.Instant;

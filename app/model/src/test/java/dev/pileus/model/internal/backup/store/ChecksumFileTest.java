@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import static dev.pileus.model.internal.backup.retention.ArchiveFixture.ENGLISH;
 import static dev.pileus.model.internal.backup.retention.ArchiveFixture.write;

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.base.internal.tar.TarReader;
 import java.io.BufferedInputStream;
@@ -34,16 +34,16 @@ public enum ArchiveFormat {
         this.extension = extension;
     }
 
-    String extension() {
+    public String extension() {
         return extension;
     }
 
     /// Returns the server's name of the compression.
-    String algorithm() {
+    public String algorithm() {
         return isCompressed() ? name().toLowerCase(Locale.ROOT) : "none";
     }
 
-    boolean isCompressed() {
+    public boolean isCompressed() {
         return this != NONE && this != ISO;
     }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;

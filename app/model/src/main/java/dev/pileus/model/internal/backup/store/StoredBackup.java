@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -66,7 +66,7 @@ public record StoredBackup(
         }
     }
 
-    static StoredBackup read(String id, Path directory) {
+    public static StoredBackup read(String id, Path directory) {
         try {
             var tree =
                     Json.mapper()

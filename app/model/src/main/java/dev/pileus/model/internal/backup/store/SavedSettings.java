@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterMember;
@@ -90,7 +90,7 @@ public record SavedSettings(
         return key.matches("storage\\..+_volume");
     }
 
-    static boolean isLocal(String key) {
+    public static boolean isLocal(String key) {
         return ServerKeys.isLocal(key) || namesVolume(key);
     }
 
@@ -107,7 +107,7 @@ public record SavedSettings(
                 .orElse(image.fingerprint().replaceFirst("(.{12}).*", "$1"));
     }
 
-    SavedSettings withImages(List<Image> others) {
+    public SavedSettings withImages(List<Image> others) {
         return new SavedSettings(version, config, memberConfig, members, clients, others);
     }
 

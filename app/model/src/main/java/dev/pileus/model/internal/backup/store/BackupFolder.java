@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 /// A folder with backups of any clusters, each in a folder of its own. Ignores other entries.
 /// Methods block, and throw a [FailedException] with a text for the user.
 public record BackupFolder(Path path) {
-    static final DateTimeFormatter ID =
+    public static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
                     .withResolverStyle(ResolverStyle.STRICT)
                     .withZone(ZoneOffset.UTC);
-    static final String INCOMPLETE = "-incomplete";
+    public static final String INCOMPLETE = "-incomplete";
     static final String THINNED = "-thinned";
-    static final String PARTIAL = ".partial";
+    public static final String PARTIAL = ".partial";
     private static final Pattern NAME =
             Pattern.compile("(\\d{8}T\\d{6}Z)(-incomplete|-thinned(?:-\\d+)?|\\.partial)?");
 
@@ -51,7 +51,7 @@ public record BackupFolder(Path path) {
         return named(_ -> true);
     }
 
-    List<StoredBackup> partial() {
+    public List<StoredBackup> partial() {
         return named(name -> name.endsWith(PARTIAL)).toList();
     }
 
@@ -140,7 +140,7 @@ public record BackupFolder(Path path) {
         ChecksumFile.write(directory, manifest);
     }
 
-    FailedException unwritable(IOException failure) {
+    public FailedException unwritable(IOException failure) {
         return new FailedException(
                 Phrase.of(
                         "backup.folder.unwritable",
@@ -148,7 +148,7 @@ public record BackupFolder(Path path) {
                         ArchiveTransfer.reason(failure)));
     }
 
-    List<Path> entries() {
+    public List<Path> entries() {
         try (var entries = Files.list(path)) {
             return entries.sorted(Comparator.reverseOrder()).toList();
         } catch (IOException e) {

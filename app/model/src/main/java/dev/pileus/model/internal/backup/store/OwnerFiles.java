@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.base.internal.DurableFiles;
 import java.io.FileOutputStream;
@@ -22,7 +22,7 @@ public final class OwnerFiles {
     private OwnerFiles() {}
 
     /// Creates a folder, and any missing parents, durably. On Windows its files inherit its ACL.
-    static void createFolder(Path folder) throws IOException {
+    public static void createFolder(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;
         }
@@ -45,7 +45,7 @@ public final class OwnerFiles {
     }
 
     /// Creates or empties a file. Closing the stream does not sync it.
-    static FileOutputStream open(Path file) throws IOException {
+    public static FileOutputStream open(Path file) throws IOException {
         createFolder(DurableFiles.directory(file));
         Files.deleteIfExists(file);
         return new FileOutputStream(Files.createFile(file, mode(file, "rw-------")).toFile());
@@ -61,14 +61,14 @@ public final class OwnerFiles {
     }
 
     /// Writes a text durably, but not atomically.
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         try (var output = open(file)) {
             output.write(text.getBytes(StandardCharsets.UTF_8));
         }
         sync(file);
     }
 
-    static void sync(Path file) throws IOException {
+    public static void sync(Path file) throws IOException {
         DurableFiles.sync(file);
         DurableFiles.syncName(file);
     }

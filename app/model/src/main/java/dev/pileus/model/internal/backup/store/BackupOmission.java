@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.pileus.model.text.Phrase;

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.run;
+package dev.pileus.model.internal.backup.store;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pileus.api.Instance;
@@ -94,7 +94,7 @@ public record BackupItem(
                 unpacked, instance, volume);
     }
 
-    static void requireWithinBackup(String file) {
+    public static void requireWithinBackup(String file) {
         if (!Arrays.stream(file.split("/", -1))
                 .allMatch(part -> FileNames.portable(part).equals(part))) {
             throw new IllegalArgumentException("Not a path within a backup: " + file);
@@ -118,7 +118,7 @@ public record BackupItem(
         return label(kind, project, pool, name, member);
     }
 
-    static String label(Kind kind, String project, String pool, String name, String member) {
+    public static String label(Kind kind, String project, String pool, String name, String member) {
         return kind == Kind.INSTANCE
                 ? project + "/" + name
                 : project + "/" + pool + "/" + name + (member.isEmpty() ? "" : "@" + member);
