@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

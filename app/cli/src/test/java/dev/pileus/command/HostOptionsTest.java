@@ -3,7 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.internal.state.JoinTimes;
-import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;
@@ -142,7 +142,7 @@ final class CardTexts {
     /// Returns a member's status text and, if it does not answer, since when.
     String condition(CardContent card) {
         var name = messages.text(card.presence().name());
-        if (!card.isMissing() || card.presence().name().equals(MemberStanding.LEFT_OUT)) {
+        if (!card.isMissing() || card.presence().name().equals(OwnWork.LEFT_OUT_STATUS)) {
             return name;
         }
         var key = card.condition() == MemberStatus.OFFLINE ? "map.offlineSince" : "map.silentSince";

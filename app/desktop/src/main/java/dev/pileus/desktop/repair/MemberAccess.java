@@ -6,7 +6,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.internal.repair.HostRoute;
-import dev.pileus.model.internal.repair.SshArguments;
+import dev.pileus.model.internal.repair.commands.SshArguments;
 import dev.pileus.model.repair.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.CommandShell;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.HostAccess.Host;

@@ -1,10 +1,10 @@
 package dev.pileus.model.health;
 
 import dev.pileus.model.health.internal.CapacityRow;
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.DoubtTexts;

@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.internal.images.ImageRemotes;
+import dev.pileus.model.internal.instances.InstanceNameRule;
 import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
@@ -150,7 +151,7 @@ public record InstanceCreation(
 
     /// Returns whether servers accept a name for an instance.
     public static boolean isName(String name) {
-        return name.matches("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
+        return InstanceNameRule.accepts(name);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.internal.forecast.ServiceDoubts;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;

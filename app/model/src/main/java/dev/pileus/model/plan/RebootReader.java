@@ -2,7 +2,6 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.forecast.OwnWork;
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
@@ -10,6 +9,7 @@ import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
 import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.plan.internal.MemberVerdict.Aspect;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;

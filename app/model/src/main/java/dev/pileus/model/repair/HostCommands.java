@@ -1,7 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import java.util.List;
 
 /// The shell commands of a rolling maintenance, which run as root on the members' hosts. In each,

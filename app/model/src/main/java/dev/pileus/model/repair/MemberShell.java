@@ -3,7 +3,7 @@ package dev.pileus.model.repair;
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.client.internal.route.SshTunnel;
-import dev.pileus.model.internal.repair.SshArguments;
+import dev.pileus.model.internal.repair.commands.SshArguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.OpenSSHConfig;
 import com.jcraft.jsch.Session;
 import dev.pileus.base.internal.Retry;
-import dev.pileus.model.internal.repair.SshArguments;
+import dev.pileus.model.internal.repair.commands.SshArguments;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

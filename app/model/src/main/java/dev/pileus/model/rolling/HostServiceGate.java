@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.services.internal.HostService;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;

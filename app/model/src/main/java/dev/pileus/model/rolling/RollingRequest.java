@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.repair.HostCommands;
 import dev.pileus.model.rolling.HostAccess.Way;

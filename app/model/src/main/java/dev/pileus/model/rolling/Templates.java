@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.model.internal.repair.SshArguments;
+import dev.pileus.model.internal.repair.commands.SshArguments;
 import dev.pileus.model.rolling.HostAccess.Host;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.internal.MemberPlaceholders;

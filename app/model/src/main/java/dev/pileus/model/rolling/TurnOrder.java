@@ -2,8 +2,8 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.health.Headroom;
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;

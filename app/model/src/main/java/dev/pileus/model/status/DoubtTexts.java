@@ -1,8 +1,8 @@
 package dev.pileus.model.status;
 
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;

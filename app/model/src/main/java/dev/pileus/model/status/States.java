@@ -7,7 +7,6 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.api.Warning;
 import dev.pileus.model.internal.forecast.OwnWork;
-import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -49,7 +48,7 @@ public final class States {
     /// e.g. "Evacuated · does not answer".
     public static Phrase name(MemberImage member) {
         if (OwnWork.isLeftOut(member)) {
-            return MemberStanding.LEFT_OUT;
+            return OwnWork.LEFT_OUT_STATUS;
         }
         var status = status(member);
         if (member.answers() || member.condition() == MemberStatus.OFFLINE) {

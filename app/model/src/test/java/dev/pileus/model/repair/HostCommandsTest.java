@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.internal.repair.SavedCommands;
-import dev.pileus.model.internal.repair.UpdateCommands;
+import dev.pileus.model.internal.repair.commands.UpdateCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

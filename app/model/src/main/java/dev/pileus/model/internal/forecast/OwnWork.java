@@ -16,6 +16,9 @@ public final class OwnWork {
     /// disappears with the member, so a new member of the same name is not affected.
     public static final String LEFT_OUT = "user.pileus.left_out";
 
+    /// The status that the views show for such a member.
+    public static final Phrase LEFT_OUT_STATUS = Phrase.of("ownwork.leftOut.state");
+
     private final ClusterImage image;
     private final Optional<RunProgress> run;
 

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.instances;
 
-import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -10,12 +9,17 @@ import java.util.Optional;
 public final class InstanceNameRule {
     private InstanceNameRule() {}
 
+    /// Returns whether servers accept a name for an instance.
+    public static boolean accepts(String name) {
+        return name.matches("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
+    }
+
     /// Returns why a name cannot be used; empty if it can, or if nothing has been typed.
     public static Optional<Phrase> problem(ClusterImage cluster, String project, String name) {
         if (cluster.instance(new InstanceKey(project, name)).isPresent()) {
             return Optional.of(Phrase.of("instances.name.taken", name));
         }
-        return name.isEmpty() || InstanceCreation.isName(name)
+        return name.isEmpty() || accepts(name)
                 ? Optional.empty()
                 : Optional.of(Phrase.of("instances.name.bad"));
     }

@@ -5,6 +5,7 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.client.internal.route.SshHost;
 import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.internal.repair.commands.SshArguments;
 import dev.pileus.model.repair.CommandShell;
 import dev.pileus.model.repair.MemberShell;
 import dev.pileus.model.text.Phrase;

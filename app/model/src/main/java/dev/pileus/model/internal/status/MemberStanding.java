@@ -11,8 +11,6 @@ import java.util.function.Predicate;
 
 /// The colour and the name of a member's state, with its part in a rolling maintenance.
 public record MemberStanding(Tone tone, Phrase name) {
-    public static final Phrase LEFT_OUT = Phrase.of("ownwork.leftOut.state");
-
     public static MemberStanding of(MemberImage member, OwnWork work) {
         var activity = work.activity(member.name());
         if (activity.isEmpty() || OwnWork.isLeftOut(member)) {

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.status;
 
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.FailureTexts;

@@ -1,6 +1,5 @@
 package dev.pileus.model.plan.internal;
 
-import dev.pileus.model.internal.forecast.ServiceDoubts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.SafeToReboot;

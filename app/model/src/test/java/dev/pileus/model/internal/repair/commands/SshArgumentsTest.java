@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.repair;
+package dev.pileus.model.internal.repair.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

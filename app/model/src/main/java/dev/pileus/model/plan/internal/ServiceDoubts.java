@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.forecast;
+package dev.pileus.model.plan.internal;
 
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.services.internal.HostService;
@@ -30,8 +30,7 @@ public final class ServiceDoubts {
                 .toList();
     }
 
-    public static List<Doubt> of(
-            Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
+    static List<Doubt> of(Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
         return answers.entrySet().stream()
                 .filter(one -> !one.getValue().isYes())
                 .map(one ->

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.repair;
+package dev.pileus.model.internal.repair.commands;
 
 import java.io.File;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class SshArguments {
     }
 
     /// Returns a text that [#split] reads as this one word.
-    static String quoted(String word) {
+    public static String quoted(String word) {
         return "'" + word.replace("'", "'\"'\"'") + "'";
     }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.repair;
+package dev.pileus.model.internal.repair.commands;
 
 /// The two commands of an update, which travel in one text as `HostCommands.update`.
 ///
