@@ -1,46 +1,93 @@
 package dev.pileus.tooling;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import java.util.regex.Pattern;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /// Keeps the packages of all modules, at every depth, free of dependency cycles.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
 class PackageCyclesTest {
-    /// Counts a package and its `internal` packages as one: released types cannot move, and they
-    /// forward to internal code that takes and returns them.
-    @ArchTest
-    static final ArchRule packagesHaveNoCycles =
-            slices().assignedFrom(new Packages("(dev\\.pileus.*?)(\\.internal.*)?"))
-                    .should()
-                    .beFreeOfCycles()
-                    .because("a package can then be read, and moved, by itself");
+    private static final String MODEL = "dev.pileus.model.";
+
+    /// A released method cannot leave its package, nor can the values that it takes and returns.
+    /// Internal code that the method needs, and that works on those values, is therefore part of a
+    /// cycle.
+    private static final List<ForcedCycle> FORCED =
+            List.of(
+                    new ForcedCycle("health.HealthChecks", "assess", "health.internal"),
+                    new ForcedCycle("history.EntryTexts", "sentence", "internal.history"),
+                    new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
+                    new ForcedCycle("plan.SafeToReboot", "verdict", "plan.internal"),
+                    new ForcedCycle("request.Plannable", "plan", "request.internal"),
+                    new ForcedCycle("rolling.RollingRunner", "hosts", "rolling.internal"),
+                    new ForcedCycle("store.ClusterImage", "new", "internal.state"));
 
     @ArchTest
-    static final ArchRule internalPackagesHaveNoCycles =
-            slices().assignedFrom(new Packages("(dev\\.pileus.*\\.internal.*)"))
-                    .should()
-                    .beFreeOfCycles()
-                    .because("the other rule sees the internals of a package as one");
+    static void packagesHaveNoCycles(JavaClasses classes) {
+        var rule = slices().matching("dev.pileus.(**)").should().beFreeOfCycles();
+        for (var cycle : FORCED) {
+            rule =
+                    rule.ignoreDependency(
+                            describe("released", (JavaClass type) -> isIn(type, cycle.from())),
+                            describe("internal", (JavaClass type) -> isIn(type, cycle.to())));
+        }
+        rule.because("a package can then be read, and moved, by itself").check(classes);
+    }
 
-    /// Slices the packages that match a regular expression by its first group.
-    private record Packages(String regex) implements SliceAssignment {
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            var name = Pattern.compile(regex).matcher(type.getPackageName());
-            return name.matches() ? SliceIdentifier.of(name.group(1)) : SliceIdentifier.ignore();
+    @ArchTest
+    static void eachExemptCycleExistsAndHasAReleasedSignature(JavaClasses classes)
+            throws IOException {
+        var released =
+                Signatures.parse(
+                        Files.readAllLines(Path.of("src/test/released/92f43582/model.txt")));
+
+        assertThat(FORCED)
+                .allSatisfy(cycle -> {
+                    assertThat(released.byOwner().get(MODEL + cycle.type()))
+                            .anyMatch(line -> line.matches("(.* )?" + cycle.method() + "\\(.*"));
+                    assertThat(usedBy(cycle.from(), classes)).contains(cycle.to());
+                    assertThat(usedBy(cycle.to(), classes)).contains(cycle.from());
+                });
+    }
+
+    /// Returns the packages of the model that a package uses, directly or through others.
+    private static Set<String> usedBy(String start, JavaClasses classes) {
+        var found = new HashSet<String>();
+        var pending = new ArrayDeque<>(List.of(start));
+        while (!pending.isEmpty()) {
+            classes.getPackage(pending.remove()).getClassDependenciesFromThisPackage().stream()
+                    .map(dependency -> dependency.getTargetClass().getPackageName())
+                    .filter(name -> name.startsWith(MODEL) && found.add(name))
+                    .forEach(pending::add);
+        }
+        return found;
+    }
+
+    private static boolean isIn(JavaClass type, String name) {
+        return type.getPackageName().equals(name);
+    }
+
+    /// Lets the package of a released type use an internal package. Names are below the model.
+    private record ForcedCycle(String type, String method, String internal) {
+        String from() {
+            return MODEL + type.substring(0, type.lastIndexOf('.'));
         }
 
-        @Override
-        public String getDescription() {
-            return "packages " + regex;
+        String to() {
+            return MODEL + internal;
         }
     }
 }
