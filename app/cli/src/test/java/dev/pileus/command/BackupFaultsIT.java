@@ -22,7 +22,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,26 +52,6 @@ class BackupFaultsIT {
 
     @BeforeAll
     static void startCluster() throws IOException {
-        for (var name : List.of("gzip", "pigz", "zstd")) {
-            var script =
-"""
-#!/bin/sh
-mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
-/usr/bin/%2$s -c | {
-    dd bs=1k count=200 iflag=fullblock status=none
-    echo $$ >%1$s/pid && touch %1$s/held
-    while [ -e %1$s/held ]; do sleep 0.05; done
-    cat
-}
-"""
-                            .formatted(
-                                    tools,
-                                    name.replace("pigz", "gzip"),
-                                    name.equals("pigz") ? "\"$1\"" : "\"$@\"");
-            Files.setPosixFilePermissions(
-                    Files.writeString(tools.resolve(name), script),
-                    PosixFilePermissions.fromString("rwx------"));
-        }
         cluster = IncusCluster.start(ClusterOptions.size(1));
         cluster.client("init", RealCluster.IMAGE, "web");
         cluster.client(
@@ -83,9 +62,7 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
                 "/1.0/instances/web/backups",
                 "-d",
                 "{\"name\":\"mine\"}");
-        cluster.stopDaemon("m1");
-        cluster.wrapDaemon("m1", "sh", "-c", "PATH=" + tools + ":$PATH exec \"$@\"", "sh");
-        cluster.startDaemon("m1");
+        HeldPrograms.install(cluster, tools);
     }
 
     @AfterAll
@@ -330,7 +307,7 @@ mv %1$s/hold %1$s/taken 2>/dev/null || exec /usr/bin/%2$s %3$s
     private Process held(String compression, String... more) throws IOException {
         var arguments = new ArrayList<>(backups.arguments(more));
         arguments.add("--compression=" + compression);
-        Files.writeString(tools.resolve("hold"), "");
+        Files.writeString(tools.resolve("export"), "");
         var run = SeparateCommand.start(home, home.resolve("log"), arguments);
         processes.add(run);
         await().atMost(TIMEOUT).until(() -> Files.exists(tools.resolve("held")) || !run.isAlive());

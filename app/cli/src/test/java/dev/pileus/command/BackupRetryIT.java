@@ -12,7 +12,6 @@ import dev.pileus.testkit.RealIncus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,23 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @RealIncus
 class BackupRetryIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String COMPRESSOR =
-            """
-            #!/bin/sh
-            mv %1$s/export %1$s/taken 2>/dev/null || exec /usr/bin/gzip "$1"
-            /usr/bin/gzip -c | {
-                dd bs=1k count=200 iflag=fullblock status=none
-                echo $$ >%1$s/pid && touch %1$s/held
-                while [ -e %1$s/held ]; do sleep 0.05; done
-                cat
-            }
-            """;
-    private static final String RSYNC =
-            """
-            #!/bin/sh
-            mv %1$s/snapshot %1$s/held 2>/dev/null && while [ -e %1$s/held ]; do sleep 0.05; done
-            exec /usr/bin/rsync "$@"
-            """;
 
     @TempDir static Path tools;
     private static IncusCluster cluster;
@@ -59,16 +41,8 @@ class BackupRetryIT {
 
     @BeforeAll
     static void startCluster() throws IOException {
-        for (var name : List.of("gzip", "pigz", "rsync")) {
-            var script = (name.equals("rsync") ? RSYNC : COMPRESSOR).formatted(tools);
-            Files.setPosixFilePermissions(
-                    Files.writeString(tools.resolve(name), script),
-                    PosixFilePermissions.fromString("rwx------"));
-        }
         cluster = IncusCluster.start(ClusterOptions.size(1));
-        cluster.stopDaemon("m1");
-        cluster.wrapDaemon("m1", "sh", "-c", "PATH=" + tools + ":$PATH exec \"$@\"", "sh");
-        cluster.startDaemon("m1");
+        HeldPrograms.install(cluster, tools);
     }
 
     @AfterAll
