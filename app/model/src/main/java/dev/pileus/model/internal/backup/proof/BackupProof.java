@@ -2,7 +2,6 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
@@ -11,7 +10,6 @@ import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
-import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -42,13 +40,7 @@ public final class BackupProof implements Plannable {
             Path configuration,
             InstantSource time,
             Runnable ended) {
-        var manifest =
-                backup.manifest()
-                        .orElseThrow(() ->
-                                new FailedException(
-                                        backup.problems().stream()
-                                                .findFirst()
-                                                .orElse(Phrase.of("backup.partial"))));
+        var manifest = backup.requireManifest();
         var target = image.server().environment();
         var owner = ScratchOwner.of(configuration, target.certificateFingerprint());
         var ways = new HashMap<String, MemberUpload>();

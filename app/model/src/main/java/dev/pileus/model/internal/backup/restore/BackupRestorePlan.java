@@ -40,43 +40,6 @@ record BackupRestorePlan(
     /// @param whole false if an archive may lack files
     record Findings(List<String> backups, List<Remark> cautions, boolean whole) {}
 
-    BackupRestorePlan(
-            StoredBackup backup,
-            Phrase target,
-            List<Step> steps,
-            Set<Step> essential,
-            List<Omitted> omitted,
-            List<Remark> remarks,
-            List<Phrase> statements,
-            List<ApiObject> restored,
-            RestoreJournal journal) {
-        this(
-                backup,
-                target,
-                steps,
-                essential,
-                omitted,
-                remarks,
-                statements,
-                restored,
-                journal,
-                new Findings(List.of(backup.id()), List.of(), true));
-    }
-
-    BackupRestorePlan with(Findings other) {
-        return new BackupRestorePlan(
-                backup,
-                target,
-                steps,
-                essential,
-                omitted,
-                remarks,
-                statements,
-                restored,
-                journal,
-                other);
-    }
-
     /// Returns whether all that was asked for comes back.
     boolean isWhole() {
         return omitted.isEmpty() && findings.whole();

@@ -92,7 +92,8 @@ final class RestoreDraft {
             StoredBackup backup,
             Phrase target,
             RestoreSelection selection,
-            RestoreJournal journal) {
+            RestoreJournal journal,
+            BackupRestorePlan.Findings findings) {
         if (!omitted.isEmpty() && (steps.isEmpty() || selection.isSingle())) {
             add(
                     new Remark(
@@ -115,6 +116,7 @@ final class RestoreDraft {
                 List.copyOf(remarks),
                 List.copyOf(statements),
                 List.copyOf(restored),
-                journal);
+                journal,
+                findings);
     }
 }

@@ -88,14 +88,7 @@ public final class RestorePlanner {
             ClusterImage image,
             Path configuration,
             String remote) {
-        var backup = choice.backup();
-        var manifest =
-                backup.manifest()
-                        .orElseThrow(() ->
-                                new FailedException(
-                                        backup.problems().stream()
-                                                .findFirst()
-                                                .orElse(Phrase.of("backup.partial"))));
+        var manifest = choice.backup().requireManifest();
         NEEDED.stream()
                 .flatMap(part -> Doubt.about(image, part).stream())
                 .findFirst()
@@ -183,11 +176,11 @@ public final class RestorePlanner {
                         ? List.of(image.server().environment().serverName())
                         : image.memberNames();
         return draft.plan(
-                        backup,
-                        Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
-                        request.selection(),
-                        target.journal())
-                .with(fidelity.findings());
+                backup,
+                Phrase.firstOf(remote.isEmpty() ? hosts : List.of(remote), 3, ", "),
+                request.selection(),
+                target.journal(),
+                fidelity.findings());
     }
 
     private RestoreScope scope(RestoreSelection selection) {

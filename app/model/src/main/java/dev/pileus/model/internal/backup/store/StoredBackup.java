@@ -131,6 +131,14 @@ public record StoredBackup(
         return Phrase.of("backup.file.malformed", file);
     }
 
+    /// Returns the manifest.
+    ///
+    /// @throws FailedException if the backup has no usable one
+    public BackupManifest requireManifest() {
+        var why = problems.isEmpty() ? Phrase.of("backup.partial") : problems.getFirst();
+        return manifest.orElseThrow(() -> new FailedException(why));
+    }
+
     public boolean isComplete() {
         return state == State.COMPLETE;
     }

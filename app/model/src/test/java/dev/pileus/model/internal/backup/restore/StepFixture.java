@@ -62,7 +62,11 @@ final class StepFixture {
 
     BackupRestorePlan plan() {
         return draft.plan(
-                stored(List.of()), Phrase.verbatim("new"), RestoreSelection.EVERYTHING, JOURNAL);
+                stored(List.of()),
+                Phrase.verbatim("new"),
+                RestoreSelection.EVERYTHING,
+                JOURNAL,
+                new BackupRestorePlan.Findings(List.of("ID"), List.of(), true));
     }
 
     /// Returns the subject and the details of each step.
