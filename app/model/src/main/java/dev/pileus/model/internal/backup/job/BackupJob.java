@@ -117,7 +117,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                 new Folder(settings.folder().toString()),
                 new RecordedBackupPlan(plan, retention, forecast, recording),
                 forecast,
-                plan.isIncomplete());
+                plan.preview().isIncomplete());
     }
 
     /// Prepares the deletion of this cluster's old backups.
@@ -168,7 +168,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                                 setup.schedule(),
                                 clock.instant().atZone(clock.getZone())));
         if (!setup.scope().isEverything()) {
-            BackupPlan.prepare(connection, setup.settings(), clock).obstacles().stream()
+            BackupPlan.prepare(connection, setup.settings(), clock).preview().obstacles().stream()
                     .findFirst()
                     .ifPresent(obstacle -> {
                         throw new FailedException(obstacle.sentences());

@@ -29,82 +29,69 @@ record RecordedBackupPlan(
         implements PlannedChange {
     @Override
     public PlanSheet sheet(Messages messages) {
-        var sheet = backup.sheet(messages);
+        return backup.preview()
+                .sheet(messages, retention.policy().keepsAll() ? "" : afterwards(messages));
+    }
+
+    private String afterwards(Messages messages) {
+        long deleted = forecast.stream().filter(one -> !one.isKept()).count();
         long thinned = forecast.stream().filter(RetentionDecision::isThinned).count();
-        var after =
-                retention.policy().keepsAll()
-                        ? ""
-                        : messages.text(
-                                        Phrase.of(
-                                                "retention.afterwards",
-                                                retention.policy().words(),
-                                                forecast.stream()
-                                                        .filter(one -> !one.isKept())
-                                                        .count()))
-                                + " "
-                                + messages.text(RetentionDecision.deleted(forecast))
-                                + (thinned == 0
-                                        ? ""
-                                        : "\n"
-                                                + messages.text(
-                                                        Phrase.of(
-                                                                "retention.afterwards.thin",
-                                                                thinned)));
-        return new PlanSheet(
-                sheet.title(),
-                sheet.subtitle(),
-                sheet.verdicts(),
-                sheet.heads(),
-                sheet.rows(),
-                sheet.nothing(),
-                (sheet.after() + "\n" + after).strip(),
-                sheet.remarks(),
-                sheet.commands(),
-                sheet.approval());
+        var text =
+                messages.text(
+                                Phrase.of(
+                                        "retention.afterwards",
+                                        retention.policy().words(),
+                                        deleted))
+                        + " "
+                        + messages.text(RetentionDecision.deleted(forecast));
+        return thinned == 0
+                ? text.strip()
+                : text + "\n" + messages.text(Phrase.of("retention.afterwards.thin", thinned));
     }
 
     @Override
     public List<Remark> verdicts() {
-        return backup.verdicts();
+        return backup.preview().verdicts();
     }
 
     @Override
     public List<Remark> cautions() {
-        return backup.cautions();
+        return backup.preview().cautions();
     }
 
     @Override
     public List<Remark> obstacles() {
-        return backup.obstacles();
+        return backup.preview().obstacles();
     }
 
     @Override
     public Optional<Phrase> activity() {
-        return backup.activity();
+        return Optional.of(Phrase.of("backup.plan.activity", backup.preview().cluster()));
     }
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         try (var recorder = recording.get()) {
-            return backup.then(
-                            new BackupPlan.Completion() {
-                                @Override
-                                public List<Remark> stored(StoredBackup stored) {
-                                    recorder.wrote(stored);
-                                    var remarks = new ArrayList<>(prune(progress));
-                                    remarks.stream()
-                                            .filter(one -> one.tone() == Tone.DANGER)
-                                            .forEach(one -> recorder.failed(one.sentences()));
-                                    recorder.fault().ifPresent(remarks::add);
-                                    return remarks;
-                                }
+            return backup.run(
+                    permit,
+                    progress,
+                    new BackupPlan.Completion() {
+                        @Override
+                        public List<Remark> stored(StoredBackup stored) {
+                            recorder.wrote(stored);
+                            var remarks = new ArrayList<>(prune(progress));
+                            remarks.stream()
+                                    .filter(one -> one.tone() == Tone.DANGER)
+                                    .forEach(one -> recorder.failed(one.sentences()));
+                            recorder.fault().ifPresent(remarks::add);
+                            return remarks;
+                        }
 
-                                @Override
-                                public void failed(Phrase reason) {
-                                    recorder.failed(reason);
-                                }
-                            })
-                    .run(permit, progress);
+                        @Override
+                        public void failed(Phrase reason) {
+                            recorder.failed(reason);
+                        }
+                    });
         }
     }
 

@@ -5,8 +5,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
@@ -15,7 +15,6 @@ import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -32,9 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Takes a backup of a cluster into a local folder. Unlike other plans it is prepared from requests
-/// of its own, since it must know of every list that could not be read.
-public final class BackupPlan implements PlannedChange {
+/// Takes a backup of a cluster into a local folder. It is prepared from requests of its own, not
+/// from the cached state, since it must know of every list that could not be read.
+public final class BackupPlan {
     /// The age from which a plan reads the cluster again before it runs.
     private static final Duration STALE = Duration.ofSeconds(3);
 
@@ -45,32 +44,27 @@ public final class BackupPlan implements PlannedChange {
     private final BackupPreview preview;
     private final Instant preparedAt;
     private final InstantSource time;
-    private final Completion completion;
 
     /// Continues a run, for example with retention.
     public interface Completion {
         /// Receives the new backup, complete or not, while the folder is still locked.
         ///
         /// @return remarks for the outcome; one of the tone `DANGER` makes it a failure
-        default List<Remark> stored(StoredBackup backup) {
-            return List.of();
-        }
+        List<Remark> stored(StoredBackup backup);
 
         /// Receives the reason why a run has stored nothing.
-        default void failed(Phrase reason) {}
+        void failed(Phrase reason);
     }
 
     private BackupPlan(
             ClusterConnection connection,
             BackupPreview preview,
             Instant preparedAt,
-            InstantSource time,
-            Completion completion) {
+            InstantSource time) {
         this.connection = connection;
         this.preview = preview;
         this.preparedAt = preparedAt;
         this.time = time;
-        this.completion = completion;
     }
 
     /// Reads the cluster and the folder, and changes neither; blocks.
@@ -105,7 +99,7 @@ public final class BackupPlan implements PlannedChange {
                         room,
                         shortages,
                         obstacles);
-        return new BackupPlan(connection, preview, time.instant(), time, new Completion() {});
+        return new BackupPlan(connection, preview, time.instant(), time);
     }
 
     /// How the archives are read, and the room for them.
@@ -151,18 +145,12 @@ public final class BackupPlan implements PlannedChange {
                                 Phrase.of("exports.file.denied")));
     }
 
-    /// Returns this plan with another continuation.
-    public BackupPlan then(Completion next) {
-        return new BackupPlan(connection, preview, preparedAt, time, next);
+    public BackupPreview preview() {
+        return preview;
     }
 
-    public BackupSettings settings() {
+    private BackupSettings settings() {
         return preview.settings();
-    }
-
-    /// Returns the cluster as the manifest will name it.
-    public BackupManifest.Source cluster() {
-        return preview.survey().source(preview.cluster());
     }
 
     /// Returns the backup that the run is expected to store, without sizes and checksums.
@@ -173,80 +161,49 @@ public final class BackupPlan implements PlannedChange {
                         BackupManifest.VERSION,
                         preparedAt,
                         preparedAt,
-                        cluster(),
+                        preview.survey().source(preview.cluster()),
                         settings().scope(),
                         preview.capture().expected(),
                         preview.survey().omissions());
         return new StoredBackup(
                 id,
                 settings().folder().resolve(id + BackupFolder.PARTIAL),
-                isIncomplete() ? StoredBackup.State.INCOMPLETE : StoredBackup.State.COMPLETE,
+                preview.isIncomplete()
+                        ? StoredBackup.State.INCOMPLETE
+                        : StoredBackup.State.COMPLETE,
                 Optional.of(manifest),
                 List.of());
     }
 
-    /// Returns whether the backup is already known to become incomplete.
-    public boolean isIncomplete() {
-        return preview.isIncomplete();
-    }
-
-    @Override
-    public PlanSheet sheet(Messages messages) {
-        return preview.sheet(messages);
-    }
-
-    @Override
-    public List<Remark> verdicts() {
-        return preview.verdicts();
-    }
-
-    @Override
-    public List<Remark> cautions() {
-        return preview.cautions();
-    }
-
-    @Override
-    public List<Remark> obstacles() {
-        return preview.obstacles();
-    }
-
-    @Override
-    public Optional<Phrase> activity() {
-        return Optional.of(Phrase.of("backup.plan.activity", preview.cluster()));
-    }
-
-    @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    /// Takes the backup; blocks.
+    public Outcome run(PlanRunner.Permit permit, Progress progress, Completion completion) {
         var api = permit.server().within(PATIENT);
-        try (var interruptions = new Interruptions(connection, api, time)) {
-            return run(api, interruptions, progress);
-        }
-    }
-
-    private Outcome run(ServerApi api, Interruptions interruptions, Progress progress) {
         var folder = new BackupFolder(settings().folder());
-        // Comes first, so that no fault of the folder leaves an instance paused.
-        boolean resumed = interruptions.recover();
-        try {
-            refuse(folderFault(folder.path()).stream().toList());
-            OwnerFiles.createFolder(folder.path());
-            try (var _ = folder.lock()) {
-                return take(api, folder, interruptions, resumed, progress);
+        try (var interruptions = new Interruptions(connection, api, time)) {
+            // Comes first, so that no fault of the folder leaves an instance paused.
+            boolean resumed = interruptions.recover();
+            try {
+                refuse(folderFault(folder.path()).stream().toList());
+                OwnerFiles.createFolder(folder.path());
+                try (var _ = folder.lock()) {
+                    return take(api, interruptions, resumed, progress, completion);
+                }
+            } catch (IOException e) {
+                return failed(folder.unwritable(e).words(), interruptions, completion);
+            } catch (ClientException | FailedException e) {
+                return failed(ErrorTexts.of(e), interruptions, completion);
             }
-        } catch (IOException e) {
-            return failed(folder.unwritable(e).words(), interruptions);
-        } catch (ClientException | FailedException e) {
-            return failed(ErrorTexts.of(e), interruptions);
         }
     }
 
     private Outcome take(
             ServerApi api,
-            BackupFolder folder,
             Interruptions interruptions,
             boolean resumed,
-            Progress progress)
+            Progress progress,
+            Completion completion)
             throws IOException {
+        var folder = new BackupFolder(settings().folder());
         var started = time.instant();
         progress.tell(Phrase.of("backup.preparing"), -1);
         boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
@@ -296,13 +253,13 @@ public final class BackupPlan implements PlannedChange {
             if (leftovers > 0) {
                 remarks.add(Remark.caution("backup.leftovers", leftovers));
             }
-            remarks.addAll(complete(backup));
+            remarks.addAll(complete(backup, completion));
             boolean done = remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
             return new Outcome(done, remarks, queue.states(), Optional.empty());
         }
     }
 
-    private List<Remark> complete(StoredBackup backup) {
+    private static List<Remark> complete(StoredBackup backup, Completion completion) {
         try {
             return completion.stored(backup);
         } catch (FailedException e) {
@@ -316,7 +273,8 @@ public final class BackupPlan implements PlannedChange {
         }
     }
 
-    private Outcome failed(Phrase reason, Interruptions interruptions) {
+    private static Outcome failed(
+            Phrase reason, Interruptions interruptions, Completion completion) {
         completion.failed(reason);
         return Outcome.failed(
                 Stream.concat(

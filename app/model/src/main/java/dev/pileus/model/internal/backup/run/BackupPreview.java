@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// What a [BackupPlan] shows before it runs.
 ///
 /// @param cluster the name of the connection
-record BackupPreview(
+public record BackupPreview(
         String cluster,
         BackupSettings settings,
         BackupSurvey survey,
@@ -22,21 +22,21 @@ record BackupPreview(
         List<Remark> poolShortages,
         List<Remark> obstacles) {
 
-    boolean isIncomplete() {
+    public boolean isIncomplete() {
         return !room.refused().isEmpty()
                 || !capture.refused().isEmpty()
                 || !survey.blockingProjects().isEmpty()
                 || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
     }
 
-    List<Remark> verdicts() {
+    public List<Remark> verdicts() {
         var incomplete =
                 Stream.of(Remark.danger("backup.plan.incomplete"))
                         .filter(_ -> isIncomplete() && obstacles.isEmpty());
         return Stream.concat(incomplete, room.remarks().stream()).toList();
     }
 
-    List<Remark> cautions() {
+    public List<Remark> cautions() {
         var cautions = new ArrayList<>(BackupOmission.remarks(survey.omissions()));
         cautions.addAll(survey.settingsNotes());
         survey.blockingProjects()
@@ -46,7 +46,10 @@ record BackupPreview(
         return cautions;
     }
 
-    PlanSheet sheet(Messages messages) {
+    /// Returns the content of the plan dialog.
+    ///
+    /// @param after what follows the backup; may be empty
+    public PlanSheet sheet(Messages messages, String after) {
         return new PlanSheet(
                 messages.text("backup.plan.title", cluster),
                 messages.text("backup.plan.subtitle", settings.folder().toString()),
@@ -59,7 +62,7 @@ record BackupPreview(
                         ""),
                 survey.candidates().stream().map(one -> row(one, messages)).toList(),
                 survey.candidates().isEmpty() ? messages.text("backup.plan.nothing") : "",
-                "",
+                after,
                 Stream.concat(obstacles.stream(), cautions().stream()).distinct().toList(),
                 "",
                 new PlanSheet.Approval(
