@@ -3,20 +3,26 @@ package dev.pileus.model.change;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents;
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The only code that executes plans. It applies the same checks (read-only connection, obstacles,
 /// user consent) whether a dialog, a gesture or a command starts the plan. Thread-safe.
@@ -24,6 +30,10 @@ public final class PlanRunner {
     private final ServerApi server;
     private final Supplier<ConnectionMark> mark;
     private final WorkEvents events;
+
+    /// The expected results of the completed steps of plans that may be retried.
+    private final Map<PlannedChange, Map<Object, List<Postcondition>>> completedSteps =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     /// Creates the runner of one connection.
     ///
@@ -136,46 +146,50 @@ public final class PlanRunner {
     }
 
     /// Runs a plan and blocks until it has ended. A refused plan sends no request; its outcome
-    /// holds the [#refusals].
+    /// holds the [#refusals]. The results that the plan expects are then read back from the server,
+    /// and the outcome is not done if one differs harmfully or cannot be confirmed.
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
             return Outcome.failed(refusals);
         }
+        var readBack =
+                new ReadBack(
+                        server,
+                        progress::isStopped,
+                        () -> progress.tell(Phrase.of("readback.reading"), -1),
+                        completedSteps.computeIfAbsent(plan, _ -> new ConcurrentHashMap<>()));
         Outcome outcome;
         try {
-            outcome = plan.run(new Permit(server), progress);
+            outcome = readBack.binding().call(() -> plan.run(new Permit(server), progress));
         } catch (RuntimeException thrown) {
-            events.publish(failure(plan).withError(ErrorTexts.of(thrown)));
+            events.publish(PlanEvents.failure(plan).withError(ErrorTexts.of(thrown)));
             throw thrown;
         }
-        if (!outcome.isDone()) {
-            events.publish(
-                    outcome.remarks().stream()
-                            .findFirst()
-                            .map(reason ->
-                                    failure(plan)
-                                            .withDetail(reason.headline())
-                                            .withError(ErrorTexts.reason(reason.detail())))
-                            .orElseGet(() -> failure(plan)));
-        } else if (plan instanceof HostChange) {
-            events.publish(
-                    WorkEvent.of(
-                                    "repaired",
-                                    Tone.CAUTION,
-                                    Phrase.of("ownwork.event.repaired", title(plan)))
-                            .withDetail(outcome.remarks().getFirst().sentences()));
+        outcome = confirmed(outcome, readBack);
+        if (outcome.isDone()) {
+            completedSteps.remove(plan);
         }
+        PlanEvents.of(plan, outcome).ifPresent(events::publish);
         return outcome;
     }
 
-    private static WorkEvent failure(PlannedChange plan) {
-        return WorkEvent.of(
-                "plan-failed", Tone.DANGER, Phrase.of("ownwork.event.failed", title(plan)));
-    }
-
-    private static Phrase title(PlannedChange plan) {
-        return new Phrase.Told(messages -> plan.sheet(messages).title());
+    /// Adds what the read-back finds to a plan's own outcome. The row states stay, so that a retry
+    /// repeats no completed step, and so does the undo.
+    private static Outcome confirmed(Outcome own, ReadBack readBack) {
+        if (!own.isDone()) {
+            var differences =
+                    readBack.differences().stream()
+                            .map(Finding::remark)
+                            .filter(remark -> !own.remarks().contains(remark));
+            return new Outcome(
+                    false,
+                    Stream.concat(own.remarks().stream(), differences).toList(),
+                    own.states(),
+                    own.followUp());
+        }
+        var report = readBack.confirm(own.remarks());
+        return new Outcome(report.isAsPlanned(), report.remarks(), own.states(), own.followUp());
     }
 
     /// Runs a plan like [#run], but without progress reports, and throws on failure so that the

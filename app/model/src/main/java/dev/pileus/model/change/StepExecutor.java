@@ -6,10 +6,14 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +35,9 @@ final class StepExecutor {
     private final ServerApi server;
     private final Progress progress;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
-    private final List<Phrase> differences = new CopyOnWriteArrayList<>();
+    private final ReadBack readBack = ReadBack.current();
+    private final IdentityHashMap<StepPlan.Step, List<Postcondition>> expected =
+            new IdentityHashMap<>();
     private final List<Remark> failures = new CopyOnWriteArrayList<>();
 
     StepExecutor(StepPlan plan, ServerApi server, Progress progress) {
@@ -42,6 +48,10 @@ final class StepExecutor {
 
     Outcome run() {
         var steps = plan.steps();
+        expected.putAll(
+                readBack.withBaselines(
+                        steps.stream().filter(step -> !progress.isDone(step)).toList(),
+                        step -> Expecting.of(step.task())));
         if (plan.atOnce() > 1) {
             runTogether(steps);
         } else {
@@ -51,19 +61,12 @@ final class StepExecutor {
         if (!done) {
             plan.leftBehind(done(steps)).ifPresent(failures::add);
         }
-        var remarks = done ? List.of(result()) : List.copyOf(failures);
+        var remarks = done ? List.of(plan.result()) : List.copyOf(failures);
         return new Outcome(
                 done,
                 remarks,
                 Map.copyOf(states),
                 done ? plan.followUp() : plan.followUp(done(steps)));
-    }
-
-    private Remark result() {
-        var planned = plan.result();
-        return differences.isEmpty()
-                ? planned
-                : new Remark(Tone.CAUTION, planned.headline(), new Phrase.Joined(" ", differences));
     }
 
     private void runInOrder(List<StepPlan.Step> steps) {
@@ -117,15 +120,20 @@ final class StepExecutor {
 
     private void run(StepPlan.Step step, DoubleConsumer share) {
         if (progress.isDone(step)) {
+            readBack.skipped(step, Expecting.of(step.task()));
             tell(step, State.DONE);
             return;
         }
         tell(step, new State(Phrase.of("plan.stage.running"), Tone.OK));
         try {
             share.accept(0);
-            ScopedValue.where(Task.STOPPED, progress::isStopped)
-                    .where(Task.DIFFERENCES, differences::add)
-                    .run(() -> step.task().run(server, share));
+            readBack.binding(step)
+                    .where(Task.STOPPED, progress::isStopped)
+                    .where(Task.DIFFERENCES, readBack::note)
+                    .run(() -> {
+                        step.task().run(server, share);
+                        readBack.expect(expected.getOrDefault(step, List.of()));
+                    });
             tell(step, State.DONE);
         } catch (ClientException | UncheckedIOException refusal) {
             failed(step, refusal, plan.failure(step), ErrorTexts.of(refusal));

@@ -1,0 +1,72 @@
+package dev.pileus.model.change;
+
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.Optional;
+
+/// Describes the outcome of a plan for the cluster's history.
+final class PlanEvents {
+    private PlanEvents() {}
+
+    /// Returns the event of an outcome; empty for a success that was not read back, of which the
+    /// server's own events tell.
+    static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
+        if (outcome.isDone() && plan instanceof HostChange) {
+            return Optional.of(
+                    event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
+                            .withDetail(outcome.remarks().getFirst().sentences()));
+        }
+        return Report.in(outcome.remarks())
+                .map(report -> of(plan, report))
+                .or(() ->
+                        outcome.isDone() ? Optional.empty() : Optional.of(failure(plan, outcome)));
+    }
+
+    /// Puts the findings of a problem into the event's error, from which secrets are removed.
+    private static WorkEvent of(PlannedChange plan, Report report) {
+        var problems =
+                new Phrase.Joined(
+                        " ",
+                        report.problems().stream().map(one -> one.remark().sentences()).toList());
+        var notes =
+                new Phrase.Joined(
+                        " ", report.of(Finding.Kind.NOTED).stream().map(Finding::text).toList());
+        return switch (report.verdict()) {
+            case AS_PLANNED ->
+                    event("plan-confirmed", Tone.OK, "readback.event.asPlanned", plan)
+                            .withDetail(notes);
+            case DIFFERS ->
+                    event("plan-differs", Tone.DANGER, "readback.event.differs", plan)
+                            .withDetail(new Phrase.Told(report))
+                            .withError(problems);
+            case NOT_CONFIRMED ->
+                    event("plan-unconfirmed", Tone.DANGER, "readback.event.notConfirmed", plan)
+                            .withDetail(new Phrase.Told(report))
+                            .withError(problems);
+        };
+    }
+
+    private static WorkEvent failure(PlannedChange plan, Outcome outcome) {
+        return outcome.remarks().stream()
+                .findFirst()
+                .map(reason ->
+                        failure(plan)
+                                .withDetail(reason.headline())
+                                .withError(ErrorTexts.reason(reason.detail())))
+                .orElseGet(() -> failure(plan));
+    }
+
+    static WorkEvent failure(PlannedChange plan) {
+        return event("plan-failed", Tone.DANGER, "ownwork.event.failed", plan);
+    }
+
+    private static WorkEvent event(String action, Tone tone, String key, PlannedChange plan) {
+        var title = new Phrase.Told(messages -> plan.sheet(messages).title());
+        return WorkEvent.of(action, tone, Phrase.of(key, title));
+    }
+}

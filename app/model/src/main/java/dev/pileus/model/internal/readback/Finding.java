@@ -1,0 +1,69 @@
+package dev.pileus.model.internal.readback;
+
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+
+/// The result of checking one [Postcondition]. Its texts must hold no secret.
+///
+/// @param text what was found; for a difference, with the expected and the actual value
+/// @param detail the remedy for a difference, or why the result is not confirmed; may be empty
+/// @param open whether the postcondition is read again, until its timeout makes this finding final
+public record Finding(Kind kind, Phrase text, Phrase detail, boolean open) {
+    private static final Phrase NONE = Phrase.verbatim("");
+
+    /// The kinds of findings, the most serious first.
+    public enum Kind {
+        /// The result differs in a way that needs action.
+        DIFFERS(Tone.DANGER),
+        NOT_CONFIRMED(Tone.CAUTION),
+        /// The result differs harmlessly.
+        NOTED(Tone.CAUTION),
+        HOLDS(Tone.OK);
+
+        private final Tone tone;
+
+        Kind(Tone tone) {
+            this.tone = tone;
+        }
+    }
+
+    /// Returns the finding that a result holds, in the words of [Postcondition#expected].
+    public static Finding holds() {
+        return holds(NONE);
+    }
+
+    public static Finding holds(Phrase text) {
+        return new Finding(Kind.HOLDS, text, NONE, false);
+    }
+
+    public static Finding noted(Phrase text) {
+        return new Finding(Kind.NOTED, text, NONE, false);
+    }
+
+    public static Finding differs(Phrase text, Phrase remedy) {
+        return new Finding(Kind.DIFFERS, text, remedy, false);
+    }
+
+    public static Finding notConfirmed(Phrase text, Phrase reason) {
+        return new Finding(Kind.NOT_CONFIRMED, text, reason, false);
+    }
+
+    /// Returns this finding as one that may still change, such as an address that is not yet there.
+    public Finding soFar() {
+        return new Finding(kind, text, detail, true);
+    }
+
+    /// Returns whether the plan does not count as done because of this finding.
+    public boolean isProblem() {
+        return kind == Kind.DIFFERS || kind == Kind.NOT_CONFIRMED;
+    }
+
+    public Remark remark() {
+        return new Remark(kind.tone, text, detail);
+    }
+
+    Finding orText(Phrase expected) {
+        return text.equals(NONE) ? new Finding(kind, expected, detail, open) : this;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.pileus.model.internal.readback;
+
+import dev.pileus.base.internal.Retry;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks postconditions in rounds until none is open.
+///
+/// @param stopped whether the user has cancelled; what is then open is not confirmed
+public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
+    private static final Logger LOG = LoggerFactory.getLogger(Poller.class);
+    private static final int AT_ONCE = 16;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+    /// How long a failing read is repeated, even if the postcondition would wait longer.
+    private static final Duration UNREADABLE = Duration.ofSeconds(10);
+
+    /// The monotonic clock of the read-back.
+    public interface Timer {
+        Timer SYSTEM =
+                new Timer() {
+                    @Override
+                    public Duration now() {
+                        return Duration.ofNanos(System.nanoTime());
+                    }
+
+                    @Override
+                    public boolean pause(Duration length) {
+                        return Retry.pause(length);
+                    }
+                };
+
+        Duration now();
+
+        /// Sleeps; returns false if the thread is interrupted.
+        boolean pause(Duration length);
+    }
+
+    /// A postcondition with the time at which its step ended.
+    record Due(Postcondition postcondition, Duration since) {}
+
+    /// Returns the final finding of each postcondition.
+    List<Finding> poll(List<Due> due) {
+        var findings = new ArrayList<Finding>();
+        var start = timer.now();
+        var open = due;
+        while (!open.isEmpty()) {
+            var waited = timer.now().minus(start);
+            var round = round(open, waited);
+            var next = new ArrayList<Due>();
+            for (int index = 0; index < open.size(); index++) {
+                var one = open.get(index);
+                if (round.get(index).open()
+                        && waited.compareTo(one.postcondition().timeout()) < 0) {
+                    next.add(one);
+                } else {
+                    findings.add(round.get(index));
+                }
+            }
+            if (!next.isEmpty() && (stopped.getAsBoolean() || !timer.pause(pause(waited)))) {
+                var reason = Phrase.of("readback.stopped");
+                next.forEach(one -> findings.add(unread(one.postcondition(), reason)));
+                break;
+            }
+            open = next;
+        }
+        return findings;
+    }
+
+    /// Returns a pause that grows with the wait, so that a result is seen at most a fifth late.
+    private static Duration pause(Duration waited) {
+        return Duration.ofMillis(
+                Math.clamp(
+                        waited.toMillis() / 5, FIRST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis()));
+    }
+
+    /// Checks each postcondition once, and returns the findings in the same order.
+    List<Finding> round(List<Due> due, Duration waited) {
+        var reading = new Reading(server);
+        var now = timer.now();
+        return due.stream()
+                .gather(
+                        Gatherers.mapConcurrent(
+                                AT_ONCE,
+                                one ->
+                                        check(
+                                                one.postcondition(),
+                                                reading.after(now.minus(one.since())),
+                                                waited)))
+                .toList();
+    }
+
+    private static Finding check(Postcondition postcondition, Reading reading, Duration waited) {
+        try {
+            return postcondition.check(reading).orText(postcondition.expected());
+        } catch (ClientException failure) {
+            var finding = unread(postcondition, Phrase.verbatim(failure.reason()));
+            return mayPass(failure) && waited.compareTo(UNREADABLE) < 0 ? finding.soFar() : finding;
+        } catch (RuntimeException fault) {
+            // The change is made, so its outcome and its undo must not be lost with the check.
+            LOG.error("An expected result could not be checked", fault);
+            return unread(postcondition, Phrase.verbatim(fault.getClass().getSimpleName()));
+        }
+    }
+
+    private static boolean mayPass(ClientException failure) {
+        return switch (failure.failure()) {
+            case Failure.Refused(var status, _) -> status >= 500;
+            case Failure.Unreachable _, Failure.ConnectionLost _, Failure.NoAnswer _ -> true;
+            default -> false;
+        };
+    }
+
+    static Finding unread(Postcondition postcondition, Phrase reason) {
+        return Finding.notConfirmed(Phrase.of("readback.unread", postcondition.expected()), reason);
+    }
+
+    /// Reads the baselines of postconditions, and returns what to check after the change.
+    static List<Postcondition> withBaselines(List<Postcondition> postconditions, Reading before) {
+        return postconditions.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, one -> withBaseline(one, before)))
+                .toList();
+    }
+
+    private static Postcondition withBaseline(Postcondition postcondition, Reading before) {
+        try {
+            return postcondition.withBaseline(before);
+        } catch (ClientException failure) {
+            var reason = Phrase.of("readback.noBaseline", failure.reason());
+            return new Known(postcondition.expected(), unread(postcondition, reason));
+        }
+    }
+
+    /// A postcondition whose finding no reading changes.
+    record Known(Phrase expected, Finding finding) implements Postcondition {
+        @Override
+        public Finding check(Reading now) {
+            return finding;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.pileus.model.internal.readback;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.readback.Poller.Due;
+import dev.pileus.model.internal.readback.Poller.Timer;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/// Collects the expected results of one run of a plan, and reads them back. The runner binds it
+/// while the plan runs, so that it reaches the plan through any wrapper. Thread-safe.
+public final class ReadBack {
+    /// Replaces the clock of the runs that start in its scope.
+    public static final ScopedValue<Timer> TIMER = ScopedValue.newInstance();
+
+    private static final ScopedValue<ReadBack> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<Object> STEP = ScopedValue.newInstance();
+
+    private final Poller poller;
+    private final Runnable onReading;
+    private final Map<Object, List<Postcondition>> completedSteps;
+    private final Queue<Due> due = new ConcurrentLinkedQueue<>();
+    private final Queue<Postcondition> checked = new ConcurrentLinkedQueue<>();
+    private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
+
+    /// Creates the read-back of one run.
+    ///
+    /// @param onReading is called when the reading starts
+    /// @param completedSteps the postconditions of the steps that earlier attempts have completed,
+    ///   with the baselines of that time; this run adds its own
+    public ReadBack(
+            ServerApi server,
+            BooleanSupplier stopped,
+            Runnable onReading,
+            Map<Object, List<Postcondition>> completedSteps) {
+        this.poller = new Poller(server, TIMER.orElse(Timer.SYSTEM), stopped);
+        this.onReading = onReading;
+        this.completedSteps = completedSteps;
+    }
+
+    /// Returns the read-back of the plan, or of the step's task, that runs on this thread.
+    ///
+    /// @throws java.util.NoSuchElementException outside a run
+    public static ReadBack current() {
+        return CURRENT.get();
+    }
+
+    /// Returns the binding that makes this read-back the [#current] one.
+    public ScopedValue.Carrier binding() {
+        return ScopedValue.where(CURRENT, this);
+    }
+
+    /// Returns the binding for one attempt at a step, and forgets the step's earlier attempts.
+    public ScopedValue.Carrier binding(Object step) {
+        completedSteps.remove(step);
+        return binding().where(STEP, step);
+    }
+
+    /// Reads the baselines, before a change; returns what to [#expect] after it. Blocks.
+    public List<Postcondition> withBaselines(List<Postcondition> postconditions) {
+        return Poller.withBaselines(postconditions, new Reading(poller.server()));
+    }
+
+    /// Reads the baselines of several steps in one round, and returns them by step. Blocks.
+    public <S> IdentityHashMap<S, List<Postcondition>> withBaselines(
+            List<S> steps, Function<S, List<Postcondition>> stated) {
+        var lists = steps.stream().map(stated).toList();
+        var all = withBaselines(lists.stream().flatMap(List::stream).toList());
+        var byStep = new IdentityHashMap<S, List<Postcondition>>();
+        for (int index = 0, from = 0; index < steps.size(); index++) {
+            int to = from + lists.get(index).size();
+            byStep.put(steps.get(index), all.subList(from, to));
+            from = to;
+        }
+        return byStep;
+    }
+
+    /// Adds the expected results of a change that has just completed. Those of a step are kept for
+    /// a retry.
+    public void expect(List<? extends Postcondition> postconditions) {
+        var now = poller.timer().now();
+        postconditions.forEach(postcondition -> due.add(new Due(postcondition, now)));
+        if (STEP.isBound() && !postconditions.isEmpty()) {
+            completedSteps
+                    .computeIfAbsent(STEP.get(), _ -> new CopyOnWriteArrayList<>())
+                    .addAll(postconditions);
+        }
+    }
+
+    /// Adds the expected results of a step that an earlier attempt has completed.
+    ///
+    /// @param stated is used if that attempt's baselines are not known
+    public void skipped(Object step, List<Postcondition> stated) {
+        expect(List.copyOf(completedSteps.getOrDefault(step, stated)));
+    }
+
+    /// Adds a finding that the plan has made by itself, such as a comparison of checksums.
+    public void found(Finding finding) {
+        expect(List.of(new Poller.Known(finding.remark().headline(), finding)));
+    }
+
+    /// Adds a harmless difference, which alone does not make the plan count as read back.
+    public void note(Phrase difference) {
+        findings.add(Finding.noted(difference));
+    }
+
+    /// Reads back what has been expected so far, and blocks until nothing is open. A plan calls
+    /// this before a step that depends on the results, such as deleting an original.
+    public Report confirm() {
+        return confirm(List.of());
+    }
+
+    /// Works as [#confirm()], for a plan that has completed with the given remarks.
+    public Report confirm(List<Remark> completed) {
+        var taken = take();
+        if (!taken.isEmpty()) {
+            onReading.run();
+            findings.addAll(poller.poll(taken));
+        }
+        return new Report(List.copyOf(findings), List.copyOf(checked), completed);
+    }
+
+    /// Reads once, for a plan that has failed, and returns the definite differences.
+    public List<Finding> differences() {
+        poller.round(take(), Duration.ZERO).stream()
+                .filter(finding -> !finding.open())
+                .forEach(findings::add);
+        return confirm().of(Finding.Kind.DIFFERS);
+    }
+
+    private List<Due> take() {
+        var taken = new ArrayList<Due>();
+        for (var one = due.poll(); one != null; one = due.poll()) {
+            taken.add(one);
+            checked.add(one.postcondition());
+        }
+        return taken;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.pileus.model.internal.readback;
+
+import dev.pileus.model.internal.readback.Finding.Kind;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What the read-back of a plan has found. It travels in the plan's outcome as the headline of one
+/// remark, since the released outcome cannot gain a component.
+///
+/// @param findings the most serious first
+/// @param postconditions those that were checked, with their baselines, to read them again
+/// @param completed the plan's own remarks
+public record Report(
+        List<Finding> findings, List<Postcondition> postconditions, List<Remark> completed)
+        implements Function<Messages, String> {
+    private static final int MOST_CONFIRMED = 3;
+
+    public Report {
+        findings =
+                findings.stream().distinct().sorted(Comparator.comparing(Finding::kind)).toList();
+        postconditions = List.copyOf(postconditions);
+        completed = List.copyOf(completed);
+    }
+
+    /// The outcome of a plan whose steps have all completed.
+    public enum Verdict {
+        /// No result differs harmfully, and all were read.
+        AS_PLANNED,
+        DIFFERS,
+        NOT_CONFIRMED
+    }
+
+    /// Returns the report in an outcome's remarks; empty if the plan was refused, has failed, or
+    /// states no expected result.
+    public static Optional<Report> in(List<Remark> remarks) {
+        for (var remark : remarks) {
+            if (remark.headline() instanceof Phrase.Told(Report report)) {
+                return Optional.of(report);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Verdict verdict() {
+        if (!of(Kind.DIFFERS).isEmpty()) {
+            return Verdict.DIFFERS;
+        }
+        return of(Kind.NOT_CONFIRMED).isEmpty() ? Verdict.AS_PLANNED : Verdict.NOT_CONFIRMED;
+    }
+
+    public boolean isAsPlanned() {
+        return verdict() == Verdict.AS_PLANNED;
+    }
+
+    public List<Finding> of(Kind kind) {
+        return findings.stream().filter(finding -> finding.kind() == kind).toList();
+    }
+
+    /// Returns the findings that keep the plan from being done, the differences first.
+    public List<Finding> problems() {
+        return findings.stream().filter(Finding::isProblem).toList();
+    }
+
+    /// Formats the verdict.
+    @Override
+    public String apply(Messages messages) {
+        return switch (verdict()) {
+            case AS_PLANNED -> messages.text("readback.asPlanned");
+            case DIFFERS -> messages.text("readback.differs", of(Kind.DIFFERS).size());
+            case NOT_CONFIRMED -> messages.text("readback.notConfirmed");
+        };
+    }
+
+    /// Returns the remarks of a plan that has completed its steps. A problem comes first, and
+    /// replaces the plan's own message of success.
+    public List<Remark> remarks() {
+        var notes = of(Kind.NOTED).stream().map(Finding::text).toList();
+        var remarks = new ArrayList<Remark>();
+        if (isAsPlanned()) {
+            remarks.addAll(completed);
+            if (!notes.isEmpty()) {
+                remarks.set(0, withNotes(remarks.getFirst(), notes));
+            }
+            if (!postconditions.isEmpty()) {
+                remarks.add(new Remark(Tone.OK, new Phrase.Told(this), confirmed()));
+            }
+            return remarks;
+        }
+        var first = problems().getFirst().remark();
+        remarks.add(new Remark(first.tone(), new Phrase.Told(this), first.sentences()));
+        findings.stream()
+                .skip(1)
+                .filter(finding -> finding.kind() != Kind.HOLDS)
+                .forEach(finding -> remarks.add(finding.remark()));
+        remarks.addAll(warnings());
+        if (!of(Kind.HOLDS).isEmpty()) {
+            remarks.add(new Remark(Tone.OK, Phrase.of("readback.rest"), confirmed()));
+        }
+        return remarks;
+    }
+
+    /// Returns the plan's own remarks other than its messages of success.
+    public List<Remark> warnings() {
+        return completed.stream().filter(remark -> remark.tone() != Tone.OK).toList();
+    }
+
+    private static Remark withNotes(Remark result, List<Phrase> notes) {
+        var parts = new ArrayList<>(notes);
+        if (!result.detail().equals(Phrase.verbatim(""))) {
+            parts.add(result.detail());
+        }
+        return new Remark(
+                result.tone() == Tone.DANGER ? Tone.DANGER : Tone.CAUTION,
+                result.headline(),
+                new Phrase.Joined(" ", parts));
+    }
+
+    private Phrase confirmed() {
+        return brief(of(Kind.HOLDS).stream().map(Finding::text).toList());
+    }
+
+    /// Joins the first few distinct sentences, and counts the others.
+    static Phrase brief(List<Phrase> sentences) {
+        return new Phrase.Told(messages ->
+                messages.text(
+                        Phrase.firstOf(
+                                sentences.stream().map(messages::text).distinct().toList(),
+                                MOST_CONFIRMED,
+                                " ")));
+    }
+}

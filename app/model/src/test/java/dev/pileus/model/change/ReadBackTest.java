@@ -1,0 +1,292 @@
+package dev.pileus.model.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.client.ClientSettings;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.ServerClient;
+import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.FakeTimer;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.Report.Verdict;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ReadBackTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+    private static final Phrase NOTHING = Phrase.verbatim("");
+    private static final Finding STOPPED =
+            Finding.differs(Phrase.verbatim("web is stopped."), Phrase.verbatim("Start it."));
+
+    private final ServerClient server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")));
+    private final PlanRunner runner = new PlanRunner(server, () -> ConnectionMark.NONE);
+    private final FakeTimer timer = new FakeTimer();
+    private final AtomicInteger sent = new AtomicInteger();
+    private Map<Object, State> earlier = Map.of();
+    private boolean cancelsAfterSending;
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void aResultThatHoldsIsDoneAndSaysSo() {
+        var outcome = run(plan(_ -> Finding.holds()));
+
+        assertThat(outcome.isDone()).isTrue();
+        assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
+        assertThat(texts(outcome)).containsExactly("Done.", "The result is as planned. web runs.");
+    }
+
+    @Test
+    void aHarmlessDifferenceIsOnlyNoted() {
+        var outcome = run(plan(_ -> Finding.noted(Phrase.verbatim("web is on m3."))));
+
+        assertThat(outcome.isDone()).isTrue();
+        assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(texts(outcome).getFirst()).isEqualTo("Done. web is on m3.");
+    }
+
+    @Test
+    void aDefiniteDifferenceIsNotDoneAtOnceAndKeepsTheUndo() {
+        var outcome = run(plan(_ -> STOPPED));
+
+        assertThat(outcome.isDone()).isFalse();
+        assertThat(verdict(outcome)).isEqualTo(Verdict.DIFFERS);
+        assertThat(texts(outcome))
+                .containsExactly("1 result differs from the plan. web is stopped. Start it.");
+        assertThat(outcome.followUp()).isPresent();
+        assertThat(timer.now()).isZero();
+    }
+
+    @Test
+    void anOpenFindingIsReadAgainUntilItHolds() {
+        var outcome =
+                run(
+                        plan(now ->
+                                now.sinceChange().toSeconds() < 2
+                                        ? STOPPED.soFar()
+                                        : Finding.holds()));
+
+        assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
+        assertThat(timer.now()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(2400));
+    }
+
+    @Test
+    void anOpenFindingIsFinalAtItsTimeout() {
+        assertThat(verdict(run(plan(_ -> STOPPED.soFar())))).isEqualTo(Verdict.DIFFERS);
+        assertThat(timer.now()).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(6));
+    }
+
+    @Test
+    void cancellingLeavesAnOpenFindingNotConfirmed() {
+        cancelsAfterSending = true;
+
+        assertThat(verdict(run(plan(_ -> STOPPED.soFar())))).isEqualTo(Verdict.NOT_CONFIRMED);
+        assertThat(timer.now()).isZero();
+    }
+
+    @Test
+    void aServerThatDoesNotAnswerConfirmsNothing() {
+        var outcome =
+                run(
+                        plan(now ->
+                                now.server().members().list().isEmpty()
+                                        ? STOPPED
+                                        : Finding.holds()));
+
+        assertThat(outcome.isDone()).isFalse();
+        assertThat(verdict(outcome)).isEqualTo(Verdict.NOT_CONFIRMED);
+    }
+
+    @Test
+    void aRetryRepeatsOnlyTheReadingWithTheFirstBaseline() {
+        var answers = new AtomicInteger();
+        var stated =
+                new Postcondition() {
+                    @Override
+                    public Phrase expected() {
+                        return NOTHING;
+                    }
+
+                    @Override
+                    public Postcondition withBaseline(Reading before) {
+                        var baseline = Phrase.verbatim("sent " + sent.get());
+                        return new Check(_ ->
+                                answers.getAndIncrement() == 0
+                                        ? Finding.notConfirmed(baseline, NOTHING)
+                                        : Finding.holds(baseline));
+                    }
+
+                    @Override
+                    public Finding check(Reading now) {
+                        return STOPPED;
+                    }
+                };
+        var plan = new Sample(List.of(step("a", new Send(sent, List.of(stated)))));
+        var first = run(plan);
+        earlier = first.states();
+
+        var second = run(plan);
+
+        assertThat(verdict(first)).isEqualTo(Verdict.NOT_CONFIRMED);
+        assertThat(texts(second)).contains("The result is as planned. sent 0");
+        assertThat(sent).hasValue(1);
+    }
+
+    @Test
+    void aRetryKeepsWhatASkippedStepHadFoundByItself() {
+        var plan = new Sample(List.of(step("a", _ -> ReadBack.current().found(STOPPED))));
+        earlier = run(plan).states();
+
+        assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
+    }
+
+    @Test
+    void aHundredStepsShareOneRead() {
+        var reads = new AtomicInteger();
+        var check =
+                new Check(now ->
+                        now.shared(_ -> reads.incrementAndGet()) == 1 ? Finding.holds() : STOPPED);
+        var steps =
+                IntStream.range(0, 100)
+                        .mapToObj(index -> step("s" + index, new Send(sent, List.of(check))))
+                        .toList();
+
+        assertThat(run(new Sample(steps)).isDone()).isTrue();
+        assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void theCompletedStepsOfAFailedPlanAreReadOnce() {
+        var checks =
+                List.<Postcondition>of(
+                        new Check(_ -> STOPPED),
+                        new Check(_ -> Finding.differs(NOTHING, NOTHING).soFar()));
+        StepPlan.Task failing =
+                _ -> {
+                    throw new StepPlan.FailedException(Phrase.verbatim("Failed."), NOTHING);
+                };
+
+        var outcome =
+                run(new Sample(List.of(step("a", new Send(sent, checks)), step("b", failing))));
+
+        assertThat(texts(outcome)).containsExactly("Failed.", "web is stopped. Start it.");
+        assertThat(Report.in(outcome.remarks())).isEmpty();
+        assertThat(timer.now()).isZero();
+    }
+
+    @Test
+    void aPlanThatStatesNothingKeepsItsOutcome() {
+        var outcome = run(new Sample(List.of(step("a", _ -> sent.incrementAndGet()))));
+
+        assertThat(outcome.isDone()).isTrue();
+        assertThat(texts(outcome)).containsExactly("Done.");
+    }
+
+    private Outcome run(PlannedChange plan) {
+        return timer.during(() -> runner.run(plan, Consent.NONE, new Attempt()));
+    }
+
+    private static Verdict verdict(Outcome outcome) {
+        return Report.in(outcome.remarks()).orElseThrow().verdict();
+    }
+
+    private static List<String> texts(Outcome outcome) {
+        return outcome.remarks().stream().map(one -> ENGLISH.text(one.sentences())).toList();
+    }
+
+    private Sample plan(Function<Reading, Finding> check) {
+        return new Sample(List.of(step("a", new Send(sent, List.of(new Check(check))))));
+    }
+
+    private static StepPlan.Step step(String name, StepPlan.Task task) {
+        return new StepPlan.Step(name, NOTHING, NOTHING, "", task);
+    }
+
+    private record Check(Function<Reading, Finding> finding) implements Postcondition {
+        @Override
+        public Phrase expected() {
+            return Phrase.verbatim("web runs.");
+        }
+
+        @Override
+        public Finding check(Reading now) {
+            return finding.apply(now);
+        }
+    }
+
+    private record Send(AtomicInteger sent, List<Postcondition> postconditions)
+            implements StepPlan.Task, Expecting {
+        @Override
+        public void run(ServerApi server) {
+            sent.incrementAndGet();
+        }
+    }
+
+    private record Sample(List<StepPlan.Step> steps) implements StepPlan {
+        @Override
+        public String key() {
+            return "sample.";
+        }
+
+        @Override
+        public List<Object> arguments() {
+            return List.of();
+        }
+
+        @Override
+        public Phrase text(String kind) {
+            return Phrase.verbatim("Done.");
+        }
+
+        @Override
+        public Optional<FollowUp> followUp() {
+            return Optional.of(new FollowUp(FollowUp.UNDO, this));
+        }
+    }
+
+    private final class Attempt implements PlannedChange.Progress {
+        @Override
+        public void tell(Phrase what, double share) {
+            // The outcome is what these tests look at.
+        }
+
+        @Override
+        public void tell(Object row, State state) {
+            // The outcome holds the final states.
+        }
+
+        @Override
+        public boolean isStopped() {
+            return cancelsAfterSending && sent.get() > 0;
+        }
+
+        @Override
+        public boolean isDone(Object row) {
+            return State.DONE.equals(earlier.get(row));
+        }
+    }
+}
