@@ -19,7 +19,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;

@@ -10,7 +10,7 @@ import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.fleet.FleetFacts;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.status.DoubtTexts;

@@ -9,7 +9,7 @@ import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.definitions.VolumeChange.Kind;
-import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -123,7 +123,7 @@ final class VolumeSelection {
                                 MaterialDesignD.DATABASE_OUTLINE,
                                 entity -> entity.equals(CONSOLE) && isPossible(kind),
                                 _ -> ask(kind))
-                        .needs(Right.of(kind), _ -> subject())
+                        .needs(Footprints.right(kind), _ -> subject())
                         .unless(_ -> context.whyVolumesAreBusy(subject()));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }

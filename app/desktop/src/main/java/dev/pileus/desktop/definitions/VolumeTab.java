@@ -20,6 +20,7 @@ import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.history.History;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
@@ -116,7 +117,7 @@ final class VolumeTab {
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
                         .needs(
-                                attaches ? Right.EDIT : Right.of(kind),
+                                attaches ? Right.EDIT : Footprints.right(kind),
                                 volume -> attaches ? new Entity.Instance("", "") : volume)
                         .unless(context::whyVolumesAreBusy);
         return kind == Kind.DELETE ? action.dangerous() : action;

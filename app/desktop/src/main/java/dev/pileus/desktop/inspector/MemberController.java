@@ -9,7 +9,7 @@ import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.internal.status.WhatIf;

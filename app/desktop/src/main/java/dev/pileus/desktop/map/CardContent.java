@@ -2,7 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;

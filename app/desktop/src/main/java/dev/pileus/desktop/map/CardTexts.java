@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.internal.state.JoinTimes;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;

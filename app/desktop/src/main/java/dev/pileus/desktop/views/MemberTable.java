@@ -7,7 +7,7 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.MemberHost;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;

@@ -1,6 +1,6 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.MemberImage;

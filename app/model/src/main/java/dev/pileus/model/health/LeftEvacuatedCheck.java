@@ -2,8 +2,8 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
-import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.internal.state.OperationKind;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.request.MemberRequest;

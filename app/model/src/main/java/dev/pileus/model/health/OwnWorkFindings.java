@@ -1,6 +1,6 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;

@@ -9,7 +9,7 @@ import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Author;
 import dev.pileus.model.history.RecordedEntry.Content;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;

@@ -1,6 +1,6 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.history.History.HistoryEntry.Severity;
 import dev.pileus.model.history.History.Occurrence;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.OperationWork.OperationStage;
 import dev.pileus.model.store.ClusterImage;

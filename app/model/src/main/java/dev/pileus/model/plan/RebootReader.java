@@ -1,8 +1,8 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.OwnWork;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.SafeToReboot.Answer;

@@ -3,7 +3,7 @@ package dev.pileus.model.repair;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;

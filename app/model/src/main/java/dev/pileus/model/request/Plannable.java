@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.planning.RefusedPlan;
 import dev.pileus.model.request.internal.OwnWorkGuard;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;

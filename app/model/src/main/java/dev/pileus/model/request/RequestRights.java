@@ -2,6 +2,7 @@ package dev.pileus.model.request;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.request.internal.IsoRequest;
@@ -64,7 +65,7 @@ final class RequestRights {
             case ImageChange.AddAlias _ -> Right.ADD_ALIAS;
             case ImageChange.RemoveAlias _ -> Right.REMOVE_ALIAS;
             case VolumeRequest.Attach _, VolumeRequest.Detach _ -> Right.NONE;
-            case VolumeRequest.Batch batch -> Right.of(batch.kind());
+            case VolumeRequest.Batch batch -> Footprints.right(batch.kind());
             default -> request.needsAdministrator() ? Right.ADMINISTER : Right.EDIT;
         };
     }

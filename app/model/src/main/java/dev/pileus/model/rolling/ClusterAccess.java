@@ -4,7 +4,7 @@ import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;

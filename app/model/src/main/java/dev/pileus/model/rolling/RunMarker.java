@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Profile;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -6,7 +6,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.api.Warning;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;

@@ -3,8 +3,8 @@ package dev.pileus.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.forecast.OwnWork;
-import dev.pileus.model.internal.forecast.RunProgress.Stage;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.state.RunProgress.Stage;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.ClusterImage;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.forecast.RunProgress;
-import dev.pileus.model.internal.forecast.RunProgress.Stage;
 import dev.pileus.model.internal.history.WorkEntries;
+import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.state.RunProgress.Stage;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Phrase;

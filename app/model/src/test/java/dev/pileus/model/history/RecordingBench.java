@@ -9,7 +9,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Server;
 import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;

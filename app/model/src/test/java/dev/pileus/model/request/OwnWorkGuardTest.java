@@ -3,9 +3,9 @@ package dev.pileus.model.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.forecast.OwnWork;
-import dev.pileus.model.internal.forecast.RunProgress;
-import dev.pileus.model.internal.forecast.RunProgress.Stage;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.state.RunProgress.Stage;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;

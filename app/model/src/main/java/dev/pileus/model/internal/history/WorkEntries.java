@@ -5,7 +5,7 @@ import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Reported;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.internal.forecast.RunProgress;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.rights;
 
-import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -33,18 +32,6 @@ public enum Right {
 
     Right(String entitlement) {
         this.entitlement = entitlement;
-    }
-
-    /// Returns the right that an operation needs on its volume. Attaching and detaching need
-    /// [#EDIT] on the instance instead.
-    public static Right of(VolumeChange.Kind operation) {
-        return switch (operation) {
-            case CREATE, COPY -> CREATE;
-            case ATTACH, DETACH -> NONE;
-            case RESIZE, REVERT, MOVE -> EDIT;
-            case SNAPSHOT, FORGET -> SNAPSHOTS;
-            case DELETE -> DELETE;
-        };
     }
 
     /// Returns why this client lacks the right on a subject, or on one of several; empty if it has

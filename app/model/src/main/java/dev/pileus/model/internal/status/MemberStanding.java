@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.status;
 
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;

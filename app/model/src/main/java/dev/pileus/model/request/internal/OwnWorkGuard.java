@@ -1,7 +1,7 @@
 package dev.pileus.model.request.internal;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.OwnWork;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;

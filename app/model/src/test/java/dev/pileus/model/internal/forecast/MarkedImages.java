@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.forecast;
 
 import dev.pileus.api.Profile;
+import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.forecast;
+package dev.pileus.model.internal.state;
 
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;

@@ -1,4 +1,4 @@
-package dev.pileus.model.request;
+package dev.pileus.model.internal.planning;
 
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
@@ -12,7 +12,7 @@ import java.util.List;
 /// A plan that must not run, whatever its own checks say. Shows its steps.
 ///
 /// @param showsCommands whether another client may carry the steps out
-record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCommands)
+public record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCommands)
         implements PlannedChange {
 
     /// Returns the plan's sheet without its verdicts and remarks, which ignore the obstacle.

@@ -1,6 +1,5 @@
-package dev.pileus.model.internal.forecast;
+package dev.pileus.model.internal.state;
 
-import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;

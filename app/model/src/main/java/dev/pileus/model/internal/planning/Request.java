@@ -1,0 +1,26 @@
+package dev.pileus.model.internal.planning;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+
+/// A change that the user wants: a record of names and values, which a plan file can hold. It has
+/// no default methods, so that every kind decides each question. None of them asks a server.
+public interface Request {
+    /// Returns what the request changes or creates.
+    Subject subject();
+
+    /// Returns what must be read, besides the cached state, before the request is planned.
+    List<Need<?>> needs(ClusterImage image);
+
+    /// Returns what any step touches. [Planner] derives all guards from it.
+    Footprint touches(Facts facts);
+
+    /// Computes the plan without guards. For previews only; run the result of [Planner#plan].
+    PlannedChange draft(Facts facts);
+
+    /// Returns whether a new plan after a failure holds only what is left to do. Otherwise a retry
+    /// must run the first plan again and skip its completed steps.
+    boolean plansRemainder();
+}

@@ -1,0 +1,11 @@
+package dev.pileus.model.internal.planning;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+
+/// What a [Need] reads from: the cluster, and the saved connections to others.
+///
+/// @param remote the cluster's name in the stock client; may be empty
+public record Sources(
+        ClusterConnection connection, String remote, ConnectionBook book, Connector connector) {}
