@@ -108,9 +108,7 @@ public record TransferTarget(
 
     /// Returns a check of arrivals against a state of this cluster.
     TargetCheck check(ClusterImage state) {
-        var check = new TargetCheck(state, state.definitions(), volumes);
-        check.useSpace(standaloneSpace);
-        return check;
+        return new TargetCheck(state, state.definitions(), volumes, standaloneSpace);
     }
 
     /// Returns the chosen member, or else an online one, preferably the one that answers; empty on

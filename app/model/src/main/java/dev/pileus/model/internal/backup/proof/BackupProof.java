@@ -52,9 +52,7 @@ public final class BackupProof implements Plannable {
                         owner.newProject(),
                         image,
                         TargetCheck.standaloneSpace(server, image),
-                        manifest.cluster().product().equals(target.server())
-                                ? KeyTranslation.NONE
-                                : KeyTranslation.read(server, image),
+                        KeyTranslation.from(manifest.cluster().product(), server, image),
                         member ->
                                 ways.computeIfAbsent(member, _ -> MemberUpload.to(server, member)));
         return new BackupProof(new ProofPlan(planner, owner, time, ended), backup.id());

@@ -170,9 +170,7 @@ record TrialPlanner(
                         Map.of(),
                         List.of(),
                         List.of(project.definition()));
-        var check = new TargetCheck(image, planned, Set.of());
-        check.useSpace(space);
-        return check;
+        return new TargetCheck(image, planned, Set.of(), space);
     }
 
     private Optional<BackupItem> volume(BackupItem user, DeviceReferences device) {

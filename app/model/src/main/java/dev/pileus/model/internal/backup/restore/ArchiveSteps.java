@@ -64,8 +64,7 @@ final class ArchiveSteps {
         this.planned = planned;
         this.rewrite = rewrite;
         this.draft = draft;
-        check = new TargetCheck(survey.image(), planned, survey.volumes());
-        check.useSpace(survey.space());
+        check = new TargetCheck(survey.image(), planned, survey.volumes(), survey.space());
     }
 
     void addAll() {

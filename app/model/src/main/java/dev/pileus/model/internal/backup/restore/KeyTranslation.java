@@ -49,6 +49,11 @@ public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
         return new KeyTranslation(known, image.capabilities().guestApiName());
     }
 
+    /// Works as [#read] for what comes from another product, and otherwise reads nothing.
+    public static KeyTranslation from(String product, ServerApi server, ClusterImage image) {
+        return product.equals(image.server().environment().server()) ? NONE : read(server, image);
+    }
+
     /// Returns a mutable copy with the keys under the target's names, and without those that it
     /// lacks.
     Map<String, String> apply(String entity, Map<String, String> config) {

@@ -55,17 +55,22 @@ public final class TargetCheck {
     private final Set<String> online;
     private final Map<String, List<ExpandedInstance>> byProject = new HashMap<>();
     private final Map<Place, Need> reserved = new HashMap<>();
-    private final Map<String, MemberState.Usage> standalonePools = new HashMap<>();
+    private final Map<String, MemberState.Usage> standalonePools;
 
     /// Creates the check of one plan.
     ///
     /// @param definitions those that the cluster will have by then
     /// @param volumes from [#volumes]
+    /// @param space from [#standaloneSpace]
     public TargetCheck(
-            ClusterImage image, ClusterDefinitions definitions, Set<Entity.Volume> volumes) {
+            ClusterImage image,
+            ClusterDefinitions definitions,
+            Set<Entity.Volume> volumes,
+            Map<String, MemberState.Usage> space) {
         this.image = image;
         this.definitions = definitions;
         this.volumes = new HashSet<>(volumes);
+        standalonePools = Map.copyOf(space);
         addresses = new AddressConflicts(definitions);
         availability = new Availability.Lookup(image);
         online = Set.copyOf(ImportPlan.members(image));
@@ -103,11 +108,6 @@ public final class TargetCheck {
                         Collectors.toMap(
                                 pool -> pool,
                                 pool -> server.storagePools().usage("", pool).space()));
-    }
-
-    /// Supplies the result of [#standaloneSpace].
-    public void useSpace(Map<String, MemberState.Usage> pools) {
-        standalonePools.putAll(pools);
     }
 
     static boolean isPerMember(ClusterImage image, ClusterDefinitions definitions, String pool) {

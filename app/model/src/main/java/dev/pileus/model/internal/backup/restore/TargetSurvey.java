@@ -71,13 +71,11 @@ record TargetSurvey(
                 }
             }
         }
-        boolean sameProduct =
-                manifest.cluster().product().equals(image.server().environment().server());
         return new TargetSurvey(
                 image,
                 TargetCheck.volumes(server, image),
                 TargetCheck.standaloneSpace(server, image),
-                sameProduct ? KeyTranslation.NONE : KeyTranslation.read(server, image),
+                KeyTranslation.from(manifest.cluster().product(), server, image),
                 resources,
                 unsupported,
                 journal,
