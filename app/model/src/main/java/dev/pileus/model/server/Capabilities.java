@@ -285,11 +285,6 @@ public final class Capabilities {
                 : List.of(MemberRole.EVENT_HUB, MemberRole.OVN_CHASSIS);
     }
 
-    /// Returns whether a scriptlet can decide what each client sees.
-    public boolean hasAuthorizationScriptlet() {
-        return server.has("authorization_scriptlet");
-    }
-
     public boolean hasClusterGroups() {
         return server.has("clustering_groups");
     }
@@ -401,40 +396,10 @@ public final class Capabilities {
         return server.product() == Product.INCUS && !countsImportsTwice();
     }
 
-    /// Returns whether an import unpacks a container before it applies the root disk's size.
-    public boolean importsIntoDefaultSize() {
-        return server.product() == Product.LXD;
-    }
-
-    /// Returns whether an import writes the zeros of a block volume too.
-    public boolean importsZeros() {
-        return server.product() == Product.LXD;
-    }
-
-    /// Returns whether imported snapshots of instances keep their expiry dates.
-    public boolean importsSnapshotExpiry() {
-        return isOurEngine();
-    }
-
-    /// Returns the room for a virtual machine's saved memory while it is imported.
-    public String importedStateSize() {
-        return server.product() == Product.LXD ? "100 MiB" : "500 MiB";
-    }
-
     /// Returns whether an instance counts twice against its project's limits while it is imported,
     /// as on Incus 7.0.2.
     public boolean countsImportsTwice() {
         return server.product() == Product.INCUS && server.has("backup_override_config");
-    }
-
-    /// Returns whether the export of a container that is shifted on disk keeps its ACLs.
-    public boolean exportsShiftedAcls() {
-        return server.product() != Product.LXD;
-    }
-
-    /// Returns whether a copy to another server uses rsync unless both pools share a stream format.
-    public boolean migratesWithRsync() {
-        return !isOurEngine();
     }
 
     /// Returns the word for the guest API in configuration keys.

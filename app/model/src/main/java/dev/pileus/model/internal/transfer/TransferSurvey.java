@@ -9,9 +9,9 @@ import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
-import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -139,7 +139,7 @@ record TransferSurvey(
         if (targetRules().blocksExports()) {
             reasons.add(Phrase.of("transfer.blind.project", target.name()));
         }
-        if (!Capabilities.of(source.server()).exportsShiftedAcls()
+        if (!new InternalCapabilities(source.server()).exportsShiftedAcls()
                 && Exportable.of(original).isShifted()) {
             reasons.add(Phrase.of("transfer.blind.acls"));
         }
@@ -177,7 +177,7 @@ record TransferSurvey(
     boolean serversLoseMetadata() {
         var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
         return !instance().isVirtualMachine()
-                && Capabilities.of(source.server()).migratesWithRsync()
+                && new InternalCapabilities(source.server()).migratesWithRsync()
                 && driver.filter(STREAMING::contains).filter(source.driver()::equals).isEmpty();
     }
 

@@ -3,7 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.base.internal.Sizes;
-import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Predicts whether a pool can unpack an archive, where that needs more than the data had.
-public record ImportLimits(Capabilities server, StoragePool pool) {
+public record ImportLimits(InternalCapabilities server, StoragePool pool) {
     /// How many times its size an archive is assumed to need at most when it is unpacked.
     private static final int EXPANSION = 3;
 

@@ -5,6 +5,7 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -108,7 +109,8 @@ final class RestoreFidelity {
 
     private void addInstance(BackupItem item, ImportTarget target, ArchiveSnapshots snapshots) {
         var title = target.key().title();
-        if (snapshots.expiring() && !image.capabilities().importsSnapshotExpiry()) {
+        if (snapshots.expiring()
+                && !new InternalCapabilities(image.server()).importsSnapshotExpiry()) {
             name(notes, "restore.differs.expiry", title);
         }
         var way = ways.computeIfAbsent(target.member(), probe);

@@ -13,6 +13,7 @@ import dev.pileus.model.internal.backup.restore.ImportLimits.Content;
 import dev.pileus.model.internal.forecast.ProcessorArchitectures;
 import dev.pileus.model.internal.instances.InstanceNameRule;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -219,7 +220,7 @@ public final class TargetCheck {
     private Optional<ImportLimits> limits(ImportTarget target) {
         return definitions
                 .pool(target.pool())
-                .map(pool -> new ImportLimits(image.capabilities(), pool));
+                .map(pool -> new ImportLimits(new InternalCapabilities(image.server()), pool));
     }
 
     private Need need(ImportTarget target, boolean isBlock, long bytes, Content content) {

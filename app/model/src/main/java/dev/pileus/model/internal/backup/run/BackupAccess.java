@@ -5,8 +5,8 @@ import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.IdentityView;
-import dev.pileus.model.server.Capabilities;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -86,7 +86,7 @@ final class BackupAccess {
             Server server, ScopeContents inventory, boolean hidden) {
         boolean byProject =
                 Set.of("", "tls").contains(server.authUserMethod())
-                        && !Capabilities.of(server).hasAuthorizationScriptlet();
+                        && !new InternalCapabilities(server).hasAuthorizationScriptlet();
         return project -> hidden && !(byProject && inventory.hasProject(project));
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.restore.ImportLimits.Content;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.text.Language;
@@ -55,7 +56,7 @@ class ImportLimitsTest {
     private String check(String driver, boolean isVirtualMachine, Content content) {
         var root = Map.of("type", "disk", "path", "/", "size", "20GiB");
         return new ImportLimits(
-                        Scene.of(software, "m1").image().capabilities(),
+                        new InternalCapabilities(Scene.of(software, "m1").image().server()),
                         SampleBackup.pool(driver, poolKeys, Map.of()).definition())
                 .ofInstance("db", isVirtualMachine, Map.of("root", root), content).stream()
                         .map(one -> one.tone() + " " + ENGLISH.text(one.sentences()))

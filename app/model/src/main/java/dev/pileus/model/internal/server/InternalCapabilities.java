@@ -1,0 +1,43 @@
+package dev.pileus.model.internal.server;
+
+import dev.pileus.api.Product;
+import dev.pileus.api.Server;
+
+/// Answers the questions about a server that are not offered as API. New questions go here instead
+/// of into `Capabilities`. The product decides only where no API extension does.
+public record InternalCapabilities(Server server) {
+    /// Returns whether a scriptlet can decide what each client sees.
+    public boolean hasAuthorizationScriptlet() {
+        return server.has("authorization_scriptlet");
+    }
+
+    /// Returns whether an import unpacks a container before it applies the root disk's size.
+    public boolean importsIntoDefaultSize() {
+        return server.product() == Product.LXD;
+    }
+
+    /// Returns whether an import writes the zeros of a block volume too.
+    public boolean importsZeros() {
+        return server.product() == Product.LXD;
+    }
+
+    /// Returns whether imported snapshots of instances keep their expiry dates.
+    public boolean importsSnapshotExpiry() {
+        return server.product() == Product.PILEUS;
+    }
+
+    /// Returns the room for a virtual machine's saved memory while it is imported.
+    public String importedStateSize() {
+        return server.product() == Product.LXD ? "100 MiB" : "500 MiB";
+    }
+
+    /// Returns whether the export of a container that is shifted on disk keeps its ACLs.
+    public boolean exportsShiftedAcls() {
+        return server.product() != Product.LXD;
+    }
+
+    /// Returns whether a copy to another server uses rsync unless both pools share a stream format.
+    public boolean migratesWithRsync() {
+        return server.product() != Product.PILEUS;
+    }
+}
