@@ -1,11 +1,16 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.internal.resource.ResourceKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Turns the names in lifecycle events into texts for users.
 public final class EventNames {
@@ -34,8 +39,8 @@ public final class EventNames {
                     "rolling-locked",
                     "rolling-released");
 
-    static final Set<String> NOUNS =
-            Set.of(
+    private static final List<String> WITHOUT_KIND =
+            List.of(
                     "certificate",
                     "cluster",
                     "cluster-certificate",
@@ -43,7 +48,6 @@ public final class EventNames {
                     "cluster-member",
                     "cluster-token",
                     "config",
-                    "image",
                     "image-alias",
                     "instance",
                     "instance-backup",
@@ -51,18 +55,16 @@ public final class EventNames {
                     "instance-log",
                     "instance-console",
                     "instance-snapshot",
-                    "network",
-                    "network-acl",
-                    "network-forward",
-                    "network-load-balancer",
-                    "network-peer",
                     "operation",
-                    "profile",
-                    "project",
-                    "storage-pool",
                     "storage-volume",
                     "storage-volume-snapshot",
                     "warning");
+
+    static final Set<String> NOUNS =
+            Stream.concat(
+                            WITHOUT_KIND.stream(),
+                            ResourceKinds.ALL.stream().map(ResourceKind::eventNoun))
+                    .collect(Collectors.toUnmodifiableSet());
 
     static final Set<String> VERBS =
             Set.of(

@@ -2,6 +2,7 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -30,7 +31,9 @@ class EventNamesTest {
     @EnumSource
     void hasATextForEveryWordThatItKnows(Language language) {
         var actions = new ArrayList<>(EventNames.WHOLE);
-        EventNames.NOUNS.forEach(noun -> actions.add(noun + "-created"));
+        EventNames.NOUNS.stream()
+                .filter(SampleKind::hasTexts)
+                .forEach(noun -> actions.add(noun + "-created"));
         EventNames.VERBS.forEach(verb -> actions.add("instance-" + verb));
 
         assertThat(actions).noneMatch(action -> text(action, language).contains("activity."));

@@ -10,6 +10,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -118,7 +119,9 @@ class HistoryReadingTest {
     void everyKnownActionHasASentenceInBothLanguages() {
         for (var language : Language.values()) {
             var messages = new Messages(language, Clock.systemUTC());
-            EventNames.NOUNS.forEach(noun -> assertWorded(noun + "-created", messages));
+            EventNames.NOUNS.stream()
+                    .filter(SampleKind::hasTexts)
+                    .forEach(noun -> assertWorded(noun + "-created", messages));
             EventNames.VERBS.forEach(verb -> assertWorded("instance-" + verb, messages));
             EventNames.WHOLE.forEach(action -> assertWorded(action, messages));
         }

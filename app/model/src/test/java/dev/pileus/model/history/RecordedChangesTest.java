@@ -73,7 +73,8 @@ class RecordedChangesTest {
         assertThat(bench.lines())
                 .singleElement()
                 .asString()
-                .contains("br0/web", "old → new @ci-deploy");
+                .contains("history.noun.network-sample", "old → new @ci-deploy");
+        assertThat(EventNames.name(bench.entries().getFirst().subject())).isEqualTo("br0/web");
         assertThat(bench.entries().getFirst().subject().project()).isEqualTo("shop");
     }
 

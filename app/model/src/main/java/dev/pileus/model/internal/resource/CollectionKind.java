@@ -14,7 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// [#command].
 public interface CollectionKind<S extends Subject, T, U extends Record>
         extends SharedKind<S, T, U> {
-    /// Returns the API extension that introduced the collection.
+    /// Returns the API extension that introduced the collection. A kind asks for those of its later
+    /// fields itself, with `Capabilities.hasCollection`.
     String extension();
 
     @Override

@@ -56,6 +56,20 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
         return true;
     }
 
+    /// Returns the noun of this kind's lifecycle events, such as `network-forward`. It completes
+    /// the message keys `activity.noun.*` and `history.noun.*`.
+    default String eventNoun() {
+        return descriptor().collection().replaceFirst("s$", "").replace("s/*/", "-");
+    }
+
+    /// Returns the entity type on which LXD grants entitlements for this kind, such as
+    /// `network_acl`; empty if it has none. A nested kind needs those of its [#parent] instead.
+    default Optional<String> entityType() {
+        return descriptor().collection().contains("/")
+                ? Optional.empty()
+                : Optional.of(eventNoun().replace('-', '_'));
+    }
+
     /// Returns a stock command for one resource, such as that with the verb `delete`.
     default String command(String verb, S subject, StockCommands commands) {
         return commands.of(descriptor().command() + " " + verb, subject.name(), subject.project());

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.rights;
 
+import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.Grant;
 import dev.pileus.model.store.Entity;
@@ -7,6 +8,8 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The entitlement that LXD checks for a request, and the grants that imply it according to
 /// `lxd/auth/drivers/openfga_model.openfga`. The components are those of a [Grant]; an empty one
@@ -16,19 +19,13 @@ record RequiredEntitlement(
     private static final RequiredEntitlement SERVER =
             new RequiredEntitlement("server", "", "", "", "can_edit");
 
-    /// The collections whose entity type is the singular of their name.
-    private static final Set<String> COLLECTIONS =
-            Set.of(
-                    "networks",
-                    "network-acls",
-                    "network-zones",
-                    "placement-groups",
-                    "profiles",
-                    "projects",
-                    "storage-pools");
-
     private static final Set<String> CLUSTER_WIDE =
-            Set.of("server", "certificate", "project", "storage_pool");
+            Stream.concat(
+                            Stream.of("server", "certificate"),
+                            ResourceKinds.ALL.stream()
+                                    .filter(ResourceKind::isClusterWide)
+                                    .flatMap(kind -> kind.entityType().stream()))
+                    .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> OF_EVERY_TYPE = Set.of("can_create", "can_edit", "can_delete");
     private static final Set<String> OF_USER =
             Set.of("can_access_console", "can_exec", "can_access_files");
@@ -61,9 +58,7 @@ record RequiredEntitlement(
                                     right.entitlement));
             default ->
                     ResourceKinds.of(subject)
-                            .map(kind -> kind.descriptor().collection())
-                            .filter(COLLECTIONS::contains)
-                            .map(collection -> collection.replace('-', '_').replaceFirst("s$", ""))
+                            .flatMap(ResourceKind::entityType)
                             .flatMap(type -> on(type, subject.project(), subject.name(), right));
         };
     }

@@ -13,6 +13,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.history.EventNames;
 import dev.pileus.model.internal.state.ApiObservers;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.Doubt;
@@ -145,5 +146,14 @@ class CollectionKindTest {
                             @Override
                             public void tell(Object row, PlanSheet.State state) {}
                         });
+    }
+
+    @Test
+    void namesItsEventsWithoutAnEntryInTheHistory() {
+        assertThat(EventNames.action("network-sample-created"))
+                .isEqualTo(
+                        Phrase.of(
+                                "activity.verb.created",
+                                Phrase.of("activity.noun.network-sample")));
     }
 }

@@ -62,4 +62,21 @@ class ResourceKindsTest {
         var subject = kind.descriptor().subject().cast(entity);
         kind.update(server, subject, kind.read(server, subject).value(), "");
     }
+
+    @Test
+    void kindsDeclareTheWordsOfEventsAndEntitlements() {
+        assertThat(ResourceKinds.ALL)
+                .map(kind -> kind.eventNoun() + " " + kind.entityType().orElse("-"))
+                .contains(
+                        "image image",
+                        "network network",
+                        "network-acl network_acl",
+                        "network-forward -",
+                        "network-load-balancer -",
+                        "network-peer -",
+                        "network-sample -",
+                        "profile profile",
+                        "project project",
+                        "storage-pool storage_pool");
+    }
 }

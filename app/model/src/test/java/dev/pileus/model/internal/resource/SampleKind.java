@@ -28,6 +28,11 @@ public record SampleKind()
                 List.of(new Sample("shop", "web", description, List.of(usedBy))));
     }
 
+    /// Returns whether the product ships texts for a noun of events: for all but this kind's.
+    public static boolean hasTexts(String noun) {
+        return !noun.equals(new SampleKind().eventNoun());
+    }
+
     @Override
     public Descriptor<Id, ConfigUpdate> descriptor() {
         return new Descriptor<>(
