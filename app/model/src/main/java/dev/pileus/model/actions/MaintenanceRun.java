@@ -10,10 +10,13 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.PlanResult.Ending;
+import dev.pileus.model.internal.maintenance.DisplacedInstances;
+import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.PlanStep.Sentence;
+import dev.pileus.model.store.InstanceKey;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -55,12 +58,41 @@ public final class MaintenanceRun {
     /// Runs the steps in order and stops at the first one that does not succeed.
     private Ending ending(Plan plan) {
         for (var step : plan.steps()) {
-            var ending = run(step);
+            var ending =
+                    step.sentence() instanceof Sentence.Restore(var member, _)
+                            ? restore(step, member)
+                            : run(step);
             if (!(ending instanceof Ending.Done)) {
                 return ending;
             }
         }
         return new Ending.Done();
+    }
+
+    /// Restores a member once the leader has its heartbeat, and starts again what a failed restore
+    /// has stopped.
+    private Ending restore(PlanStep step, String member) {
+        var missed = LeaderHeartbeat.await(server, member);
+        if (Thread.currentThread().isInterrupted()) {
+            return new Ending.NotBegun(step.request(), member, new Failure.Interrupted());
+        }
+        if (missed.isPresent()) {
+            var refusal =
+                    new Failure.Refused(
+                            HttpURLConnection.HTTP_UNAVAILABLE, missed.get().lastMessage());
+            return new Ending.NotBegun("GET /1.0/warnings", missed.get().location(), refusal);
+        }
+        List<InstanceKey> running;
+        try {
+            running = DisplacedInstances.running(server.instances().list(), member);
+        } catch (ClientException unread) {
+            return Request.notBegun(unread);
+        }
+        var ending = run(step);
+        if (ending instanceof Ending.Failed || ending instanceof Ending.MemberLost) {
+            DisplacedInstances.startAgain(server, running);
+        }
+        return ending;
     }
 
     /// Runs one step. As in an evacuation, an ephemeral instance that does not shut down is stopped

@@ -23,6 +23,8 @@ import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.internal.connections.Troubles;
+import dev.pileus.model.internal.maintenance.DisplacedInstances;
+import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.RunProgress;
@@ -32,6 +34,7 @@ import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -172,6 +175,11 @@ final class ApiClusterAccess implements ClusterAccess {
         }
     }
 
+    @Override
+    public boolean missesHeartbeat(String member) {
+        return LeaderHeartbeat.read(api.within(FAILOVER), member).missed().isPresent();
+    }
+
     /// Returns the uptime of a member's host; empty if it cannot be read or is 0, since a missing
     /// value reads as 0 and must not count as a fresh boot.
     @Override
@@ -273,6 +281,12 @@ final class ApiClusterAccess implements ClusterAccess {
         var task = new FutureTask<>(() -> runner.run(plan, consent, new Unshown()));
         Thread.ofVirtual().name("rolling-" + plan.plan().member()).start(task);
         return task;
+    }
+
+    @Override
+    public void startAgain(List<InstanceKey> instances, boolean production) {
+        authorize(production);
+        DisplacedInstances.startAgain(api, instances);
     }
 
     private static Consent consent(Consent given, boolean production) {

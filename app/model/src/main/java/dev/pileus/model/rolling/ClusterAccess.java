@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,10 @@ interface ClusterAccess {
     /// the cluster.
     Probe probe(String member, String url);
 
+    /// Returns whether the leader has lately failed to get a member's heartbeat, and may not have
+    /// recorded a later one yet.
+    boolean missesHeartbeat(String member);
+
     /// Returns the uptime of a member's host; empty if it cannot be read.
     Optional<Duration> uptime(String member);
 
@@ -78,6 +83,9 @@ interface ClusterAccess {
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
     Future<Outcome> start(MaintenancePlan plan, boolean production);
+
+    /// Starts those of the instances that are stopped. Reports no failure of a start.
+    void startAgain(List<InstanceKey> instances, boolean production);
 
     /// Returns whether the connection uses a unix socket, over which the server allows a database
     /// dump.

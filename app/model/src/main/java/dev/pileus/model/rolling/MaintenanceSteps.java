@@ -3,10 +3,12 @@ package dev.pileus.model.rolling;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -117,15 +119,34 @@ final class MaintenanceSteps implements AutoCloseable {
     private boolean restore(MemberRun member) {
         var name = member.name();
         var gates = new GateRules(context.gates(), context.run().members()).beforeRestore(name);
+        var survey = gates.survey();
+        if (gates.allPassed() && context.cluster().missesHeartbeat(name)) {
+            gates.add(Gate.open(Gate.Kind.MEMBER, Phrase.of("rollingrun.gate.heartbeat", name)));
+        }
         if (!context.passes(gates, List.of(name), Step.RESTORE)) {
             return false;
         }
-        return gates.survey().status(name).inMaintenance()
-                ? begin(
-                        Step.RESTORE,
-                        member,
-                        CapacityRules.restorePlan(gates.survey().image(), name))
-                : end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
+        if (!survey.status(name).inMaintenance()) {
+            return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
+        }
+        var running = DisplacedInstances.running(survey.image().instances(), name);
+        var keys = running.stream().map(key -> RunBaseline.returning(member, key)).toList();
+        context.advance(draft -> draft.accept(Set.copyOf(keys)));
+        return begin(Step.RESTORE, member, CapacityRules.restorePlan(survey.image(), name));
+    }
+
+    /// Starts what a restore has stopped, in case that its failure was not seen as it happened.
+    private void startAgain(MemberRun member, RunSurvey survey) {
+        var baseline = context.run().baseline();
+        var stopped =
+                survey.image().instances().stream()
+                        .filter(one -> !one.isUp())
+                        .map(InstanceKey::of)
+                        .filter(key -> baseline.accepts(RunBaseline.returning(member, key)))
+                        .toList();
+        if (!stopped.isEmpty()) {
+            context.cluster().startAgain(stopped, context.production());
+        }
     }
 
     private boolean begin(Step step, MemberRun member, MaintenancePlan plan) {
@@ -158,6 +179,9 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         if (step == Step.RESTORE && failure.filter(MaintenanceSteps::isStillStarting).isPresent()) {
             return retryRestore(member, failure.orElseThrow());
+        }
+        if (step == Step.RESTORE && survey.status(name).inMaintenance()) {
+            startAgain(member, survey);
         }
         // A lapse of the login ends only the wait, not the operation.
         if (failure.isPresent() && LoginProblem.in(ENGLISH.text(failure.get())).isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.store.InstanceKey;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,6 +29,13 @@ public record RunBaseline(int voters, Set<String> accepted) {
 
     static String approved(String member) {
         return "approved " + member;
+    }
+
+    /// Returns the key of an instance that ran when the current attempt to restore its member
+    /// began.
+    static String returning(MemberRun member, InstanceKey instance) {
+        int attempt = member.state(MemberRun.Step.RESTORE).attempt();
+        return "returning " + member.name() + " " + attempt + " " + instance.title();
     }
 
     boolean accepts(String key) {

@@ -16,6 +16,7 @@ import dev.pileus.model.plan.Software;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -55,6 +56,8 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final Set<String> evacuated = new HashSet<>();
     final Set<String> down = new HashSet<>();
     final Set<String> staysAway = new HashSet<>();
+    final Set<String> unheard = new HashSet<>();
+    final List<InstanceKey> started = new ArrayList<>();
     final Set<String> withoutSsh = new HashSet<>();
     final Map<String, Integer> exitCodes = new HashMap<>();
     final Map<String, Phrase> errors = new HashMap<>();
@@ -179,6 +182,16 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         }
         var version = updated.contains(member) ? "7.0.2" : "6.0.4";
         return new Probe(Standing.CURRENT, version, bootedAt(member).getEpochSecond(), tellsUptime);
+    }
+
+    @Override
+    public boolean missesHeartbeat(String member) {
+        return unheard.contains(member);
+    }
+
+    @Override
+    public void startAgain(List<InstanceKey> instances, boolean production) {
+        started.addAll(instances);
     }
 
     private Instant bootedAt(String member) {

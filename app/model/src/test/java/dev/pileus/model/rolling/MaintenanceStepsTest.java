@@ -2,10 +2,13 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Instance;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.plan.Guest;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,37 @@ class MaintenanceStepsTest {
         console.finish();
 
         assertThat(cluster.evacuated).isEmpty();
+    }
+
+    @Test
+    void restoresOnlyOnceTheLeaderHasTheHeartbeat() {
+        cluster.unheard.add("m4");
+
+        assertThat(console.reason()).contains("the leader has not recorded its heartbeat");
+        assertThat(cluster.done(Step.RESTORE)).isEmpty();
+
+        cluster.unheard.clear();
+        console.answer(Hold.Choice.RESUME);
+        console.finish();
+        assertThat(cluster.evacuated).isEmpty();
+    }
+
+    @Test
+    void startsWhatARestoreStoppedWhileNoConsoleWatched() {
+        var idle = displaced(Guest.stopped("idle"));
+        cluster.extras = scene -> scene.add(idle).add(displaced(Guest.running("web")));
+        cluster.restoreRefusal = Optional.of("disk full");
+        console.until(_ -> cluster.done(Step.RESTORE).size() == 1);
+
+        cluster.extras = scene -> scene.add(idle).add(displaced(Guest.stopped("web")));
+        console.reopen();
+        console.until(_ -> cluster.done(Step.RESTORE).size() == 2);
+
+        assertThat(cluster.started).containsExactly(new InstanceKey("default", "web"));
+    }
+
+    private static Guest displaced(Guest guest) {
+        return guest.on("m1").with(Instance.EVACUATE_ORIGIN, "m4");
     }
 
     @Test

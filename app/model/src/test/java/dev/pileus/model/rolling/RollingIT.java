@@ -75,7 +75,7 @@ class RollingIT {
     private static final Logger LOG = LoggerFactory.getLogger(RollingIT.class);
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private static final Duration LONG = Duration.ofMinutes(3);
-    private static final RollingRequest.Limits LIMITS =
+    static final RollingRequest.Limits LIMITS =
             new RollingRequest.Limits(LONG, LONG, LONG, Duration.ZERO, Duration.ofSeconds(1));
 
     @TempDir Path directory;
@@ -333,7 +333,7 @@ class RollingIT {
                 .with(LIMITS);
     }
 
-    private static HostCommands commands(LoopbackHosts hosts) {
+    static HostCommands commands(LoopbackHosts hosts) {
         return new HostCommands(
                 hosts.stateDirectory(),
                 hosts.backup(),
@@ -361,7 +361,7 @@ class RollingIT {
         return runner;
     }
 
-    private static String describe(RunState run) {
+    static String describe(RunState run) {
         var closed =
                 run.waiting().stream()
                         .flatMap(one -> one.gates().stream())
@@ -379,7 +379,7 @@ class RollingIT {
     }
 
     /// Waits for a plan without obstacles, since a member may miss a probe on a busy machine.
-    private static RollingPlan start(RollingRunner runner, RollingRequest request) {
+    static RollingPlan start(RollingRunner runner, RollingRequest request) {
         var plan =
                 await().atMost(LONG)
                         .pollInterval(Duration.ofSeconds(1))
@@ -388,14 +388,14 @@ class RollingIT {
         return plan;
     }
 
-    private static RunState finished(RollingRunner runner) {
+    static RunState finished(RollingRunner runner) {
         var run = until(runner, RunState::hasEnded);
         assertThat(run.status()).isEqualTo(Status.FINISHED);
         assertThat(run.leftBehind()).isEmpty();
         return run;
     }
 
-    private static RunState until(RollingRunner runner, Predicate<RunState> reached) {
+    static RunState until(RollingRunner runner, Predicate<RunState> reached) {
         return await().atMost(Duration.ofMinutes(15))
                 .failFast(() -> {
                     var run = runner.state().orElseThrow();
@@ -421,8 +421,7 @@ class RollingIT {
                 .cluster();
     }
 
-    private static ClusterConnection overSocket(RealCluster cluster, Path directory)
-            throws IOException {
+    static ClusterConnection overSocket(RealCluster cluster, Path directory) throws IOException {
         var saved =
                 new SavedConnection(
                         "test",

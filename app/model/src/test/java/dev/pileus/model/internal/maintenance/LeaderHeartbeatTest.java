@@ -1,0 +1,80 @@
+package dev.pileus.model.internal.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Warning;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.MemberImage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LeaderHeartbeatTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration PERIOD = Duration.ofSeconds(22);
+    private static final String M3 = "/1.0/cluster/members/m3";
+
+    /// The leader is m1.
+    private final Scene scene =
+            Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").status("Evacuated", "m3");
+
+    @Test
+    void aResolvedWarningCountsUntilItsRoundIsStored() {
+        assertThat(read(warning("resolved", "m1", M3, "", 21)).missed()).isPresent();
+        assertHeard(warning("resolved", "m1", M3, "", 22));
+    }
+
+    @Test
+    void findsTheMemberByItsAddressInTheText() {
+        var text = "Put \"%s/internal/database\": connection refused";
+
+        assertThat(
+                        read(warning("new", "m1", "", text.formatted(members().get(2).url()), 1))
+                                .missed())
+                .isPresent();
+        assertHeard(warning("new", "m1", "", text.formatted(members().get(1).url()), 1));
+    }
+
+    @Test
+    void aWarningThatNamesNoMemberOnlyRaisesADoubt() {
+        var found = read(warning("new", "m1", "", "status: 503", 1));
+
+        assertThat(found.missed()).isEmpty();
+        assertThat(found.doubtful()).isTrue();
+    }
+
+    @Test
+    void anOldOpenWarningCountsOnlyAtTheCurrentLeader() {
+        assertThat(read(warning("acknowledged", "m1", M3, "", 600)).doubtful()).isTrue();
+        assertHeard(warning("new", "m2", M3, "", 600));
+    }
+
+    @Test
+    void doubtsAClusterInWhichNoMemberIsOnline() {
+        scene.status("Offline", "m1").status("Offline", "m2");
+
+        assertThat(read().doubtful()).isTrue();
+    }
+
+    private void assertHeard(Warning warning) {
+        assertThat(read(warning).missed()).isEmpty();
+        assertThat(read(warning).doubtful()).isFalse();
+    }
+
+    private LeaderHeartbeat read(Warning... warnings) {
+        return LeaderHeartbeat.of("m3", members(), List.of(warnings), NOW, PERIOD);
+    }
+
+    private List<ClusterMember> members() {
+        return scene.image().members().stream().map(MemberImage::member).toList();
+    }
+
+    private static Warning warning(String status, String at, String url, String text, int age) {
+        var seen = NOW.minusSeconds(age);
+        return new Warning(
+                "1", "Offline cluster member", status, "low", at, "", url, 1, seen, seen, text);
+    }
+}
