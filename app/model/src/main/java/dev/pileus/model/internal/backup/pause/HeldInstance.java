@@ -12,6 +12,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.backup.pause.Obligation.Stage;
+import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

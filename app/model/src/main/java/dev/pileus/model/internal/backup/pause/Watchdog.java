@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.pause;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

@@ -16,6 +16,7 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
+import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.pause;
+package dev.pileus.model.internal.readiness;
 
 import dev.pileus.api.Operation;
 import dev.pileus.base.internal.Deadline;
@@ -78,7 +78,7 @@ public record InstanceCommand(String line, Duration limit) {
     }
 
     /// Keeps the last bytes that are written to it.
-    static final class Tail extends ByteArrayOutputStream {
+    public static final class Tail extends ByteArrayOutputStream {
         private static final int KEPT = 1000;
 
         @Override
@@ -91,11 +91,11 @@ public record InstanceCommand(String line, Duration limit) {
         }
 
         /// Returns the text without control characters, which an instance could aim at a terminal.
-        String text() {
+        public String text() {
             return toString(StandardCharsets.UTF_8).replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
         }
 
-        Phrase after(Phrase reason) {
+        public Phrase after(Phrase reason) {
             return text().isEmpty() ? reason : Phrase.of("pause.command.output", reason, text());
         }
     }
