@@ -2,6 +2,7 @@ package dev.pileus.model.actions;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
+import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -45,7 +46,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
     /// earlier instance counts as done only when it has moved, started or stopped as planned.
     public static PlanProgress of(Plan plan, ClusterImage image) {
         var present = present(plan.member(), image);
-        var goals = Goal.of(plan);
+        var goals = InstanceGoal.of(plan);
         boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
         Map<InstanceKey, Instance> instances =
                 image.instances().stream()
@@ -73,7 +74,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
     }
 
     /// Returns the stage of an instance that the server has begun to process.
-    private static Stage begun(Goal goal, Instance instance) {
+    private static Stage begun(InstanceGoal goal, Instance instance) {
         if (!goal.isRightPlace(goal.from()) && instance.location().equals(goal.from())) {
             return Stage.MOVING;
         }
@@ -90,7 +91,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
     }
 
     private record Present(InstanceKey instance, Stage stage) {
-        boolean isAbout(Goal goal) {
+        boolean isAbout(InstanceGoal goal) {
             return goal.key().equals(instance);
         }
     }

@@ -1,6 +1,7 @@
 package dev.pileus.model.actions;
 
 import dev.pileus.client.Failure;
+import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -28,7 +29,7 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
     /// Returns whether the instances were compared with the plan after the run; false if they could
     /// not be read.
     public boolean isChecked() {
-        return !instances.isEmpty() || Goal.of(plan).isEmpty();
+        return !instances.isEmpty() || InstanceGoal.of(plan).isEmpty();
     }
 
     /// Returns the instances that must be started manually.

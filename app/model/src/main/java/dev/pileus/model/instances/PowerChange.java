@@ -9,7 +9,11 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.expected.ExpectedStatus;
 import dev.pileus.model.internal.instances.StartLog;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -153,9 +157,22 @@ public record PowerChange(
                 .toList();
     }
 
-    private record Change(InstanceKey instance, Power power, boolean force) implements Task {
+    private record Change(InstanceKey instance, Power power, boolean force)
+            implements Task, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(5);
         private static final int SECONDS_TO_STOP = 30;
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    switch (power) {
+                        case START, RESTART ->
+                                ExpectedInstance.running(instance, power == Power.RESTART);
+                        case STOP -> new ExpectedStatus(instance, StatusCode.STOPPED);
+                        case FREEZE -> new ExpectedStatus(instance, StatusCode.FROZEN);
+                        case UNFREEZE -> new ExpectedStatus(instance, StatusCode.RUNNING);
+                    });
+        }
 
         @Override
         public void run(ServerApi server) {

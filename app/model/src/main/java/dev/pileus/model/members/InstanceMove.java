@@ -370,7 +370,7 @@ public record InstanceMove(
                                 Phrase.of("members.move.step", move.from(), move.target()),
                                 move.pause(),
                                 command(move),
-                                new InstanceMoveTask(move)))
+                                new InstanceMoveTask(move, cautions)))
                 .toList();
     }
 

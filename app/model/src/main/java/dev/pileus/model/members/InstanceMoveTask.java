@@ -6,15 +6,43 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.expected.InstanceGoal;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.members.InstanceMove.Manner;
 import dev.pileus.model.members.InstanceMove.Move;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 
 /// Moves one instance. If it is stopped for the move, it is started again even if the move fails.
-record InstanceMoveTask(Move move) implements Task {
+///
+/// @param cautions those of the plan, whose announced losses are no differences
+record InstanceMoveTask(Move move, List<Remark> cautions) implements Task, Expecting {
     private static final Duration TIMEOUT = Duration.ofHours(6);
     private static final int SECONDS_TO_STOP = 30;
+
+    @Override
+    public List<Postcondition> postconditions() {
+        boolean ran = move.manner() == Manner.RESTARTS || move.manner() == Manner.LIVE;
+        var power = InstanceGoal.Power.of(ran || move.manner() == Manner.RESCUED_AND_STARTED);
+        var goal =
+                new InstanceGoal(move.instance(), move.from(), Set.of(move.target()), ran, power);
+        var announced =
+                MaintenancePlan.announcedIn(cautions)
+                        .or(loss -> loss.equals(ExpectedInstance.PROXIES) && namesTiedDevices());
+        return List.of(ExpectedInstance.moved(goal, announced));
+    }
+
+    private boolean namesTiedDevices() {
+        return cautions.stream()
+                .anyMatch(one ->
+                        one.headline() instanceof Phrase.Keyed keyed
+                                && keyed.key().equals("members.move.tied"));
+    }
 
     @Override
     public void run(ServerApi server) {

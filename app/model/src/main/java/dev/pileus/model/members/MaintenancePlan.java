@@ -10,6 +10,8 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.expected.ExpectedMaintenance;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -17,10 +19,13 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The evacuation or restore of a member, with one row per instance. The server runs it as a single
@@ -136,19 +141,53 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var server = permit.server();
+        var readBack = ReadBack.current();
+        var took = new AtomicReference<>(Duration.ZERO);
+        var expected =
+                readBack.withBaselines(
+                        ExpectedMaintenance.of(plan, took::get, announcedIn(cautions())));
         if (!domain.isEmpty()) {
             server.members().change(plan.member(), old -> old.withFailureDomain(domain));
         }
-        return outcome(new MaintenanceRun(server).carryOut(plan));
+        long begun = System.nanoTime();
+        var result = new MaintenanceRun(server).carryOut(plan);
+        if (!result.isDone()) {
+            return outcome(result, true);
+        }
+        took.set(Duration.ofNanos(System.nanoTime() - begun));
+        readBack.expect(expected);
+        return outcome(result, readBack.confirm().isAsPlanned());
     }
 
-    Outcome outcome(PlanResult result) {
+    /// Returns a test for whether cautions announce that a listen address is cut off.
+    static Predicate<String> announcedIn(List<Remark> cautions) {
+        return address ->
+                cautions.stream()
+                        .anyMatch(one ->
+                                one.detail() instanceof Phrase.Keyed keyed
+                                        && keyed.arguments().contains(address));
+    }
+
+    /// Returns the plan's own outcome, to which the runner adds the findings of the read-back.
+    ///
+    /// @param confirmed false if the read-back has found a problem; nothing is then called as
+    ///   planned
+    Outcome outcome(PlanResult result, boolean confirmed) {
         var states = new HashMap<Object, State>();
-        result.instances().forEach(one -> states.put(one.instance(), state(one)));
+        for (var one : result.instances()) {
+            boolean doubtful = !confirmed && one.verdict() == InstanceResult.Verdict.AS_PLANNED;
+            states.put(one.instance(), doubtful ? State.DONE : state(one));
+        }
+        var remarks =
+                result.isDone()
+                        ? List.of(OutcomeTexts.completed(result, confirmed && result.isAsPlanned()))
+                        : OutcomeTexts.of(result);
         var stopped = result.leftStopped().stream().map(InstanceResult::instance).toList();
         return new Outcome(
                 result.isDone(),
-                ceph ? OutcomeTexts.withCeph(result) : OutcomeTexts.of(result),
+                ceph && result.isDone()
+                        ? List.of(OutcomeTexts.withCeph(remarks.getFirst(), plan))
+                        : remarks,
                 states,
                 stopped.isEmpty()
                         ? Optional.empty()

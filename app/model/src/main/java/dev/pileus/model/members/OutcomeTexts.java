@@ -32,18 +32,9 @@ final class OutcomeTexts {
 
     /// Formats the result of an evacuation with a caution that Ceph may still need the member. It
     /// is never shown as a plain success, since the next action is often to switch the host off.
-    static List<Remark> withCeph(PlanResult result) {
-        var remarks = new ArrayList<>(of(result));
-        if (result.isDone()) {
-            var first = remarks.getFirst();
-            var unasked = Phrase.of("plan.result.ceph", result.plan().member());
-            if (first.tone() == Tone.OK) {
-                remarks.set(0, new Remark(Tone.CAUTION, first.sentences(), unasked));
-            } else {
-                remarks.add(new Remark(Tone.CAUTION, unasked));
-            }
-        }
-        return remarks;
+    static Remark withCeph(Remark completed, Plan plan) {
+        return new Remark(
+                Tone.CAUTION, completed.sentences(), Phrase.of("plan.result.ceph", plan.member()));
     }
 
     /// Returns how the instances differ from the plan, the most serious difference first.
@@ -142,13 +133,21 @@ final class OutcomeTexts {
                     Phrase.of(key(result, "differs"), result.plan().member()),
                     first.headline());
         }
+        return completed(result, true);
+    }
 
+    /// Says that an evacuation or restore has completed, and counts its instances if all is as
+    /// planned.
+    static Remark completed(PlanResult result, boolean asPlanned) {
         var deleted =
                 MaintenanceTexts.deleted(result.plan())
                         .map(gone -> Phrase.of("plan.result.deleted", InstanceTexts.names(gone)));
         return new Remark(
                 Tone.OK,
-                Phrase.of(key(result, "done"), result.plan().member(), result.handled()),
+                Phrase.of(
+                        key(result, "done"),
+                        result.plan().member(),
+                        asPlanned ? result.handled() : 0),
                 deleted.orElse(Phrase.verbatim("")));
     }
 

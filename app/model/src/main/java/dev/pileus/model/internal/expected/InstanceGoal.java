@@ -1,4 +1,4 @@
-package dev.pileus.model.actions;
+package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.forecast.start.StartRisk;
@@ -10,6 +10,8 @@ import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.InstanceKey;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,17 +23,18 @@ import java.util.stream.Stream;
 /// @param to the acceptable members afterwards; empty if any member is acceptable
 /// @param upBefore whether the instance was up just before the run
 /// @param power the expected power state afterwards
-record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Power power) {
-    Goal {
+public record InstanceGoal(
+        InstanceKey key, String from, Set<String> to, boolean upBefore, Power power) {
+    public InstanceGoal {
         to = Set.copyOf(to);
     }
 
-    enum Power {
+    public enum Power {
         UP,
         DOWN,
         ANY;
 
-        static Power of(boolean up) {
+        public static Power of(boolean up) {
             return up ? UP : DOWN;
         }
 
@@ -40,10 +43,53 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         }
     }
 
+    /// How the state of an instance compares with its goal.
+    public enum Match {
+        AS_PLANNED,
+        ELSEWHERE,
+        NOT_MOVED,
+        LEFT_STOPPED,
+        STILL_RUNS
+    }
+
+    /// Returns the instances that run on a plan's member without a goal, e.g. because they were
+    /// created after the plan was made.
+    public static List<InstanceKey> unplanned(Plan plan, Collection<Instance> instances) {
+        var known = of(plan).stream().map(InstanceGoal::key).collect(Collectors.toSet());
+        return instances.stream()
+                .filter(one -> one.location().equals(plan.member()) && one.isUp())
+                .sorted(Comparator.comparing(Instance::name))
+                .map(InstanceKey::of)
+                .filter(one -> !known.contains(one))
+                .toList();
+    }
+
+    /// Compares an instance with this goal.
+    ///
+    /// @param completed whether the operation has reached its end
+    /// @param evacuated whether the instance's member is evacuated, so that a restore starts an
+    ///   instance that was planned to stop
+    public Match compare(Instance instance, boolean completed, boolean evacuated) {
+        var here = instance.location().equals(from);
+        if (!instance.isUp() && (power == Power.UP || (upBefore && !evacuated))) {
+            return Match.LEFT_STOPPED;
+        }
+        if (here && to.isEmpty() && instance.isUp()) {
+            return Match.NOT_MOVED; // its target was unpredictable, but it had to leave or stop
+        }
+        if (isMetBy(instance)) {
+            return changesSomething() || completed ? Match.AS_PLANNED : Match.NOT_MOVED;
+        }
+        if (here) {
+            return Match.NOT_MOVED;
+        }
+        return isRightPlace(instance.location()) ? Match.STILL_RUNS : Match.ELSEWHERE;
+    }
+
     /// Returns the expected location and power state of each instance after an evacuation or
     /// restore, in the order in which the server handles them. Omits instances that the plan
     /// deletes.
-    static List<Goal> of(Plan plan) {
+    public static List<InstanceGoal> of(Plan plan) {
         var atRisk =
                 StartRisk.in(plan).stream()
                         .flatMap(risk -> risk.instances().stream())
@@ -52,12 +98,12 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         return predicted(plan).stream()
                 .map(one ->
                         one.upBefore && atRisk.contains(one.key)
-                                ? new Goal(one.key, one.from, one.to, true, Power.UP)
+                                ? new InstanceGoal(one.key, one.from, one.to, true, Power.UP)
                                 : one)
                 .toList();
     }
 
-    private static List<Goal> predicted(Plan plan) {
+    private static List<InstanceGoal> predicted(Plan plan) {
         var member = plan.member();
         return switch (plan) {
             case EvacuationPlan evacuation ->
@@ -73,17 +119,17 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         };
     }
 
-    private static Goal of(InstanceKey starting, String member) {
-        return new Goal(starting, member, Set.of(member), false, Power.UP);
+    private static InstanceGoal of(InstanceKey starting, String member) {
+        return new InstanceGoal(starting, member, Set.of(member), false, Power.UP);
     }
 
-    private static Goal of(ReturnForecast one, String member) {
-        return new Goal(
+    private static InstanceGoal of(ReturnForecast one, String member) {
+        return new InstanceGoal(
                 one.key(), one.from(), Set.of(member), one.running(), power(one.meanwhile()));
     }
 
-    private static Goal of(InstanceForecast one, String member) {
-        return new Goal(
+    private static InstanceGoal of(InstanceForecast one, String member) {
+        return new InstanceGoal(
                 one.key(),
                 member,
                 members(one.destination(), member),
@@ -113,17 +159,17 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         };
     }
 
-    boolean isMetBy(Instance instance) {
+    public boolean isMetBy(Instance instance) {
         return isRightPlace(instance.location()) && power.isMetBy(instance);
     }
 
-    boolean isRightPlace(String member) {
+    public boolean isRightPlace(String member) {
         return to.isEmpty() || to.contains(member);
     }
 
     /// Returns whether the evacuation or restore is expected to move this instance, or may change
     /// its power state.
-    boolean changesSomething() {
+    public boolean changesSomething() {
         return !isRightPlace(from) || power == Power.ANY || Power.of(upBefore) != power;
     }
 }

@@ -1,0 +1,164 @@
+package dev.pileus.model.internal.expected;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.expected.InstanceGoal.Match;
+import dev.pileus.model.internal.expected.InstanceGoal.Power;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Expects an instance on its planned member and in its planned power state. One that runs must
+/// still run a moment later, and keep an address and the published ports that it had.
+public final class ExpectedInstance implements Postcondition {
+    /// Stands for the listen addresses of all proxy devices when asking what a plan has announced.
+    public static final String PROXIES = "proxy";
+
+    /// How long an instance must run after its start, since an init that fails exits at once.
+    static final Duration SETTLING = Duration.ofSeconds(1);
+
+    private static final Duration CONTAINER_BOOT = Duration.ofSeconds(45);
+    private static final Duration MACHINE_BOOT = Duration.ofMinutes(3);
+
+    private final InstanceGoal goal;
+    private final Terms terms;
+    private final @Nullable Connectivity before;
+
+    /// How strictly a result is judged.
+    ///
+    /// @param forecast whether the server chooses target and action, so that others are only noted
+    /// @param announced whether the plan has announced the loss of a listen address
+    record Terms(boolean forecast, Supplier<Duration> settling, Predicate<String> announced) {}
+
+    ExpectedInstance(InstanceGoal goal, Terms terms, @Nullable Connectivity before) {
+        this.goal = goal;
+        this.terms = terms;
+        this.before = before;
+    }
+
+    /// Expects that an instance runs, on any member.
+    ///
+    /// @param ranBefore whether to compare its addresses and ports with those before the change
+    public static Postcondition running(InstanceKey key, boolean ranBefore) {
+        return moved(new InstanceGoal(key, "", Set.of(), ranBefore, Power.UP), _ -> false);
+    }
+
+    /// Expects the result of a move to a given member.
+    ///
+    /// @param announced whether the plan has announced the loss of a listen address
+    public static Postcondition moved(InstanceGoal goal, Predicate<String> announced) {
+        return new ExpectedInstance(goal, new Terms(false, () -> SETTLING, announced), null);
+    }
+
+    @Override
+    public Phrase expected() {
+        var kind =
+                switch (goal.power()) {
+                    case UP -> goal.to().isEmpty() ? "runs" : "runsOn";
+                    case DOWN -> goal.to().isEmpty() ? "stopped" : "stoppedOn";
+                    case ANY -> "handled";
+                };
+        return Phrase.of("readback.expect." + kind, title(), targets(), goal.from());
+    }
+
+    @Override
+    public Duration timeout() {
+        return before != null && before.instance().isVirtualMachine()
+                ? MACHINE_BOOT
+                : CONTAINER_BOOT;
+    }
+
+    @Override
+    public Postcondition withBaseline(Reading reading) {
+        if (!goal.upBefore() || goal.power() == Power.DOWN) {
+            return this;
+        }
+        return new InstanceReads(reading)
+                .instance(goal.key())
+                .filter(Instance::isUp)
+                .map(one -> new ExpectedInstance(goal, terms, Connectivity.read(one, reading)))
+                .orElse(this);
+    }
+
+    @Override
+    public Finding check(Reading now) {
+        var found = new InstanceReads(now).instance(goal.key());
+        if (found.isEmpty()) {
+            var gone = Phrase.of("plan.result.gone", title(), 1);
+            return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
+                    ? Finding.noted(gone)
+                    : Finding.differs(gone, Phrase.of("readback.gone.remedy"));
+        }
+        var instance = found.get();
+        if (instance.statusCode() == StatusCode.ERROR) {
+            return ExpectedStatus.unknown(instance);
+        }
+        var placed = placement(instance);
+        if (placed.isProblem() || !instance.isUp()) {
+            return placed;
+        }
+        if (!instance.isRunning() && instance.statusCode() != StatusCode.FROZEN) {
+            return ExpectedStatus.differs(instance, expected()).soFar();
+        }
+        if (now.sinceChange().compareTo(terms.settling().get()) < 0) {
+            return Finding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
+        }
+        return before == null ? placed : connectivity(before, instance, placed, now);
+    }
+
+    private Finding placement(Instance instance) {
+        var at = instance.location();
+        var elsewhere = Phrase.of("readback.elsewhere", title(), at, targets());
+        var match = goal.compare(instance, true, at.equals(goal.from()));
+        return switch (match) {
+            case AS_PLANNED -> Finding.holds();
+            case LEFT_STOPPED ->
+                    Finding.differs(
+                            Phrase.of("readback.leftStopped", title()),
+                            Phrase.of("readback.leftStopped.remedy"));
+            case STILL_RUNS -> Finding.noted(Phrase.of("readback.stillRuns", title(), at));
+            case ELSEWHERE, NOT_MOVED -> {
+                boolean stays = match == Match.NOT_MOVED;
+                var text = stays ? Phrase.of("readback.notMoved", title(), at) : elsewhere;
+                boolean harmless = terms.forecast() && !(stays && instance.isUp());
+                yield harmless
+                        ? Finding.noted(text)
+                        : Finding.differs(text, Phrase.of("readback.notMoved.remedy"));
+            }
+        };
+    }
+
+    private Finding connectivity(Connectivity had, Instance instance, Finding placed, Reading now) {
+        if (had.addresses().isEmpty() && had.ports().isEmpty()) {
+            return placed;
+        }
+        var has = Connectivity.read(instance, now);
+        return has.loss(had, terms.announced())
+                .or(() -> Optional.of(placed).filter(one -> one.kind() == Finding.Kind.NOTED))
+                .or(() -> has.movedProxies(had, terms.announced()))
+                .orElseGet(() ->
+                        Finding.holds(
+                                Phrase.of(
+                                        "readback.holds.reached",
+                                        expected(),
+                                        has.addresses().isEmpty() ? 0 : 1,
+                                        has.ports().size())));
+    }
+
+    private String title() {
+        return goal.key().title();
+    }
+
+    private String targets() {
+        return String.join(" / ", new TreeSet<>(goal.to()));
+    }
+}

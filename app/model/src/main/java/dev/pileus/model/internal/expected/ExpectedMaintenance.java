@@ -1,0 +1,93 @@
+package dev.pileus.model.internal.expected;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Plan;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Expects that a member is evacuated or restored, and that no instance which the plan did not know
+/// runs on an evacuated one.
+public record ExpectedMaintenance(Plan plan) implements Postcondition {
+    private static final int SETTLING_SHARE = 20;
+
+    /// Returns all expected results of an evacuation or restore.
+    ///
+    /// @param took returns how long the operation took, once it has ended
+    /// @param announced whether the plan has announced the loss of a listen address
+    public static List<Postcondition> of(
+            Plan plan, Supplier<Duration> took, Predicate<String> announced) {
+        var goals = InstanceGoal.of(plan);
+        var terms =
+                new ExpectedInstance.Terms(
+                        plan instanceof EvacuationPlan,
+                        () -> settling(took.get(), goals.size()),
+                        announced);
+        var all = new ArrayList<Postcondition>();
+        all.add(new ExpectedMaintenance(plan));
+        if (plan instanceof EvacuationPlan evacuation) {
+            all.addAll(ExpectedVotes.of(evacuation.quorum().afterwards()));
+        }
+        goals.forEach(goal -> all.add(new ExpectedInstance(goal, terms, null)));
+        return all;
+    }
+
+    /// Returns how long after the operation the instances must still run. All but the last have run
+    /// while the others moved, so the wait is kept to a small share of a long operation.
+    static Duration settling(Duration took, int instances) {
+        var whole = ExpectedInstance.SETTLING;
+        return Duration.ofMillis(
+                Math.clamp(
+                        took.toMillis() / SETTLING_SHARE,
+                        whole.toMillis() / Math.max(1, instances),
+                        whole.toMillis()));
+    }
+
+    @Override
+    public Phrase expected() {
+        var kind = plan instanceof EvacuationPlan ? "evacuated" : "online";
+        return Phrase.of("readback.expect." + kind, plan.member());
+    }
+
+    /// Covers the heartbeat that a restored member may need to be listed as online.
+    @Override
+    public Duration timeout() {
+        return Duration.ofSeconds(25);
+    }
+
+    @Override
+    public Finding check(Reading now) {
+        var name = plan.member();
+        var member =
+                ExpectedVotes.members(now).stream()
+                        .filter(one -> one.serverName().equals(name))
+                        .findFirst();
+        var wanted = plan instanceof EvacuationPlan ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
+        if (member.filter(one -> one.condition() == wanted).isEmpty()) {
+            var status = member.map(ClusterMember::status).orElse("-");
+            return Finding.differs(
+                            Phrase.of("readback.status", name, status, expected()),
+                            Phrase.of("readback.status.remedy"))
+                    .soFar();
+        }
+        var unplanned =
+                plan instanceof EvacuationPlan
+                        ? InstanceGoal.unplanned(plan, new InstanceReads(now).all().values())
+                        : List.<InstanceKey>of();
+        var names = Phrase.firstOf(unplanned.stream().map(InstanceKey::title).toList(), 5, ", ");
+        return unplanned.isEmpty()
+                ? Finding.holds()
+                : Finding.differs(
+                        Phrase.of("readback.notMoved", names, name),
+                        Phrase.of("readback.notMoved.remedy"));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.pileus.model.internal.expected;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+
+/// Expects the status of an instance. One that is gone counts as stopped, since a stop deletes an
+/// ephemeral instance.
+///
+/// @param status the [StatusCode] for stopped, frozen or running
+public record ExpectedStatus(InstanceKey key, int status) implements Postcondition {
+    @Override
+    public Phrase expected() {
+        return Phrase.of(
+                switch (status) {
+                    case StatusCode.STOPPED -> "readback.expect.stopped";
+                    case StatusCode.FROZEN -> "readback.expect.frozen";
+                    default -> "readback.expect.runs";
+                },
+                key.title());
+    }
+
+    @Override
+    public Finding check(Reading now) {
+        var found = new InstanceReads(now).instance(key);
+        if (found.isEmpty()) {
+            var gone = Phrase.of("plan.result.gone", key.title(), 1);
+            return status != StatusCode.STOPPED
+                    ? Finding.differs(gone, Phrase.of("readback.gone.remedy"))
+                    : Finding.holds(gone);
+        }
+        var instance = found.get();
+        if (status == (instance.isRunning() ? StatusCode.RUNNING : instance.statusCode())) {
+            return Finding.holds();
+        }
+        return instance.statusCode() == StatusCode.ERROR
+                ? unknown(instance).soFar()
+                : differs(instance, expected()).soFar();
+    }
+
+    static Finding differs(Instance instance, Phrase expected) {
+        return Finding.differs(
+                Phrase.of(
+                        "readback.status",
+                        InstanceKey.of(instance).title(),
+                        instance.status(),
+                        expected),
+                Phrase.of("readback.status.remedy"));
+    }
+
+    /// Returns the finding for the status `Error`, which the instances of a silent member have.
+    static Finding unknown(Instance instance) {
+        return Finding.notConfirmed(
+                Phrase.of("readback.status.unknown", InstanceKey.of(instance).title()),
+                Phrase.of("readback.status.error", instance.location()));
+    }
+}

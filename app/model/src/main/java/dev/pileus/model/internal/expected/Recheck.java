@@ -1,0 +1,53 @@
+package dev.pileus.model.internal.expected;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Reads the results of a completed plan back again, and sends no change.
+///
+/// @param outcome that of the run whose results differed or were not confirmed
+public record Recheck(PlannedChange change, Outcome outcome) implements PlannedChange {
+    public Recheck {
+        change = original(change);
+    }
+
+    /// Returns whether a plan has completed, and only its read-back keeps it from being done.
+    public static boolean suits(Outcome outcome) {
+        return !outcome.isDone() && Report.in(outcome.remarks()).isPresent();
+    }
+
+    /// Returns the plan whose results a recheck reads; any other plan itself.
+    public static PlannedChange original(PlannedChange plan) {
+        return plan instanceof Recheck again ? again.change : plan;
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        return change.sheet(messages);
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("readback.reading"));
+    }
+
+    /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var report = Report.in(outcome.remarks()).orElseThrow();
+        ReadBack.current().expect(report.postconditions());
+        return new Outcome(
+                true,
+                report.completed(),
+                outcome.states().keySet().stream()
+                        .collect(Collectors.toMap(row -> row, _ -> PlanSheet.State.DONE)),
+                outcome.followUp().filter(FollowUp::isUndo));
+    }
+}
