@@ -26,6 +26,12 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.internal.InternalRequest;
+import dev.pileus.model.internal.network.acl.NetworkAcl;
+import dev.pileus.model.internal.network.acl.NetworkAclKind;
+import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -49,10 +55,10 @@ final class ReleasedPlans {
 
     private ReleasedPlans() {}
 
-    /// Saves a plan of each sample request below the given folder.
+    /// Saves a plan of each request of a sample file: `FOLDER SAMPLES`.
     static void main(String[] arguments) throws IOException {
         var folder = Files.createDirectories(Path.of(arguments[0], "plans"));
-        var requests = YamlReader.read(Files.readString(INPUTS.resolve("requests.yaml")));
+        var requests = YamlReader.read(Files.readString(INPUTS.resolve(arguments[1])));
         SoftAssertions.assertSoftly(each ->
                 requests.entries()
                         .forEach((name, request) ->
@@ -63,11 +69,19 @@ final class ReleasedPlans {
     }
 
     private static void save(YamlNode sample, Path file) throws IOException, PlanFileException {
-        var request = (ChangeRequest) RequestMapping.read(sample, ChangeRequest.class);
+        var request = request(sample);
         var image = image(request);
         assertThat(request.plan(image, context()).obstacles()).isEmpty();
         var cluster = PlannedCluster.of("prod", "https://m1:8443", image);
-        PlanFormat.save(PlanFile.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
+        PlanFormat.save(SavedPlan.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
+    }
+
+    static Plannable request(YamlNode sample) {
+        try {
+            return (Plannable) RequestMapping.read(sample, ChangeRequest.class);
+        } catch (RequestMapping.UnknownNameException later) {
+            return (Plannable) RequestMapping.read(sample, InternalRequest.class);
+        }
     }
 
     static PlanningContext context() throws IOException {
@@ -96,7 +110,25 @@ final class ReleasedPlans {
                         Map.of("default", all("volumes", StorageVolume.class), "spare", List.of()));
     }
 
-    static ClusterImage image(ChangeRequest request) {
+    static ClusterImage image(Plannable request) {
+        if (request instanceof ChangeRequest && !(request instanceof ArchiveRequest)) {
+            return image(request, List.of());
+        }
+        var extensions =
+                List.of(
+                        "backup_override_name",
+                        "container_backup",
+                        "custom_volume_backup",
+                        "custom_volume_iso",
+                        "instance_pool_move",
+                        "instance_project_move",
+                        "instances_rebuild",
+                        "network_acl");
+        var acl = Json.mapper().readValue("{\"name\": \"web\", \"project\": \"default\"}", NetworkAcl.class);
+        return ResourceLists.add(image(request, extensions), NetworkAclKind.INSTANCE, List.of(acl));
+    }
+
+    private static ClusterImage image(Plannable request, List<String> extensions) {
         if (request instanceof ClusterRequest.Form) {
             return SamplePlans.image(Scene.of(Software.INCUS_NEWEST).standalone());
         }
@@ -104,7 +136,7 @@ final class ReleasedPlans {
                 SamplePlans.image(
                         Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
                                 .administered()
-                                .extension("cluster_healing")
+                                .extension("cluster_healing").extension(extensions.toArray(String[]::new))
                                 .config("core.https_address", "m1:8443")
                                 .status("Evacuated", "m4")
                                 .groups("m3", "default", "gpu")

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,9 +18,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Opens the plan files that a release saved with [ReleasedPlans].
 class ReleasedPlansTest {
     static List<Path> files() throws IOException {
-        try (var files = Files.list(ReleasedPlans.INPUTS.resolve("fde26e25/plans"))) {
-            return files.sorted().toList();
+        var all = new ArrayList<Path>();
+        for (var release : List.of("fde26e25", "92f43582")) {
+            try (var files = Files.list(ReleasedPlans.INPUTS.resolve(release + "/plans"))) {
+                files.sorted().forEach(all::add);
+            }
         }
+        return all;
     }
 
     /// A consequence that differs from the saved ones is an obstacle.
@@ -27,7 +32,7 @@ class ReleasedPlansTest {
     @MethodSource("files")
     void appliesToAnUnchangedCluster(Path path, @TempDir Path folder)
             throws IOException, PlanFileException {
-        var file = PlanFormat.load(path);
+        var file = PlanFormat.open(path);
 
         var plan =
                 new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
@@ -49,7 +54,7 @@ class ReleasedPlansTest {
     void keepsEveryValue(Path path) throws PlanFileException {
         assertThat(path)
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo(PlanFormat.text(PlanFormat.load(path)));
+                .isEqualTo(PlanFormat.text(PlanFormat.open(path)));
     }
 
     /// A saved consequence is a message key with its arguments, also one that no sample shows.
