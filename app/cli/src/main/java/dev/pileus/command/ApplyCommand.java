@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
@@ -115,7 +116,8 @@ final class ApplyCommand extends ConsoleCommand {
         var image =
                 ClusterReading.withServices(
                         cluster, invocation, application.saved().request(), read);
-        var context = ClusterReading.context(cluster, application.saved().request(), image);
+        var context =
+                Contexts.read(application.saved().request(), cluster.sources(invocation), image);
         var plan = application.plan(image, context, invocation.messages());
         refuse(plan.objections(), OUTDATED);
         return plan;

@@ -3,10 +3,8 @@ package dev.pileus.command;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.planfile.PlanInputs;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
@@ -65,12 +63,5 @@ final class ClusterReading {
                         || request instanceof MemberRequest.Remove;
         return cluster.hosts(invocation)
                 .inform(image, leaves ? List.of(request.subject().name()) : List.of());
-    }
-
-    static PlanningContext context(
-            ConnectedCluster cluster, Plannable request, ClusterImage image) {
-        return new PlanInputs(
-                        cluster.connection(), cluster.remote(), cluster.book(), cluster.connector())
-                .contextFor(request, image);
     }
 }

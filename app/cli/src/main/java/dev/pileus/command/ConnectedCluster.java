@@ -4,6 +4,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.rolling.internal.HostInquiry;
 
@@ -18,6 +19,10 @@ public record ConnectedCluster(
     /// Returns the name under which the window shows the cluster.
     public String name() {
         return ConnectionNames.obvious(connection);
+    }
+
+    Sources sources(Invocation invocation) {
+        return new Sources(connection, remote, book, connector, invocation.clock());
     }
 
     HostInquiry hosts(Invocation invocation) {

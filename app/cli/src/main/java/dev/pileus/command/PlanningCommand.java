@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
@@ -34,8 +36,8 @@ abstract class PlanningCommand extends ConsoleCommand {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);
             var image = ClusterReading.withServices(cluster, invocation, request, read);
-            var context = ClusterReading.context(cluster, request, image);
-            var plan = request.plan(image, context);
+            var context = Contexts.read(request, cluster.sources(invocation), image);
+            var plan = Requests.reviewed(request, image, context);
             boolean piped = output != null && output.toString().equals("-");
             if (!piped) {
                 PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);

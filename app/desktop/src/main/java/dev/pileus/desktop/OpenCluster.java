@@ -60,11 +60,13 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.History;
 import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.LiveCluster;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.HashSet;
 
 /// A connected cluster in the window: wires its live state to the views and actions. Use and close
@@ -117,9 +119,9 @@ final class OpenCluster implements AutoCloseable {
         folder.recordWork(connection, live::image, services.time());
         recorded = new ClusterHistory(shell, tasks, lifetime);
         var api = connection.api();
-        plans =
-                new PlanService(
-                        shell, shown, activity, tasks, connection, remote, live::refresh, lifetime);
+        var clock = services.time().withZone(ZoneId.systemDefault());
+        var sources = new Sources(connection, remote, services.book(), services.connector(), clock);
+        plans = new PlanService(shell, shown, activity, tasks, sources, live::refresh, lifetime);
         context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);
         var changes = new MemberChanges(context);
@@ -167,7 +169,7 @@ final class OpenCluster implements AutoCloseable {
         new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
-        new FormationActions(context, services).offer();
+        new FormationActions(context).offer();
         new GroupActions(context).offer();
         new HealthWiring(
                         context,

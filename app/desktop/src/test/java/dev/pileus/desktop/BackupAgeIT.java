@@ -15,11 +15,12 @@ import dev.pileus.model.internal.backup.job.BackupSchedule;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.instances.copies.CopyRequest;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -108,10 +109,12 @@ class BackupAgeIT {
         assertThat(
                         Stream.<Plannable>of(
                                         new InstanceRequest.Revert(web, "snap0"),
-                                        new CopyRequest.Rebuild(
-                                                web,
-                                                InstanceSource.fingerprint(RealCluster.IMAGE),
-                                                List.of()),
+                                        Requests.plannable(
+                                                new CopyRequest.Rebuild(
+                                                        web,
+                                                        InstanceSource.fingerprint(
+                                                                RealCluster.IMAGE),
+                                                        List.of())),
                                         new DefinitionChange.Delete(
                                                 List.of(new Entity.Project("default"))),
                                         new DefinitionChange.Delete(

@@ -31,7 +31,7 @@ class PackageCyclesTest {
                     new ForcedCycle("history.EntryTexts", "sentence", "internal.history"),
                     new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
                     new ForcedCycle("plan.SafeToReboot", "verdict", "plan.internal"),
-                    new ForcedCycle("request.Plannable", "plan", "request.internal"),
+                    new ForcedCycle("request.Plannable", "plan", "internal.wiring"),
                     new ForcedCycle("rolling.RollingRunner", "hosts", "rolling.internal"),
                     new ForcedCycle("store.ClusterImage", "new", "internal.state"));
 

@@ -3,13 +3,13 @@ package dev.pileus.desktop.acl;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ConfigChange;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -112,7 +112,7 @@ public final class AclActions {
     }
 
     private void ask(
-            NetworkAcl.Id id, NetworkAcl.Update present, Function<NetworkAcl, Plannable> request) {
+            NetworkAcl.Id id, NetworkAcl.Update present, Function<NetworkAcl, Request> request) {
         context.<NetworkAcl>ask(
                 done -> new AclWorkflow(context.tasks(), present.named(id), context.image(), done),
                 (acl, again) ->

@@ -12,12 +12,12 @@ import dev.pileus.model.config.YamlDocument.MalformedException;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.forms.YamlTyping;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -74,7 +74,7 @@ public final class ConfigEditor implements Content {
                 entity,
                 context.server(),
                 change -> {
-                    var plan = ReviewedPlans.of(change, image, context.planning());
+                    var plan = Requests.reviewed(change, image, context.planning());
                     if (plan instanceof SharedEdit) {
                         throw new InUseException(change);
                     }

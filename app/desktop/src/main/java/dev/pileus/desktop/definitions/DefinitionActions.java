@@ -15,10 +15,10 @@ import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -275,14 +275,7 @@ public final class DefinitionActions {
                                 connector,
                                 context.tasks(),
                                 done),
-                (wanted, edit) ->
-                        context.plans()
-                                .run(
-                                        Proposal.of(wanted)
-                                                .with(planning ->
-                                                        planning.withImageSources(
-                                                                others, connector))
-                                                .editedBy(edit)));
+                this::run);
     }
 
     private void create(boolean project) {
@@ -302,6 +295,6 @@ public final class DefinitionActions {
     }
 
     private void delete(Subject entity) {
-        context.plans().propose(ResourceRequest.deletion(entity));
+        context.plans().propose(Requests.deletion(entity));
     }
 }

@@ -5,7 +5,6 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.definitions.VolumeChange.Kind;
@@ -17,7 +16,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -181,9 +179,6 @@ final class VolumeSelection {
         }
         var pool = ticked.getFirst().pool();
         var names = selected.stream().map(volume -> KnownVolumes.entity(pool, volume)).toList();
-        context.plans()
-                .propose(
-                        Proposal.of(new VolumeRequest.Batch(kind, names, target))
-                                .with(planning -> planning.withVolumes(Map.of(pool, selected))));
+        context.plans().propose(new VolumeRequest.Batch(kind, names, target));
     }
 }

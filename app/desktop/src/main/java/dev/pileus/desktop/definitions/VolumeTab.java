@@ -31,7 +31,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -225,7 +224,7 @@ final class VolumeTab {
         var pool = entity.pool();
         var volume = volumes.find(entity).orElseThrow();
         if (kind == Kind.DELETE) {
-            context.plans().propose(proposal(new VolumeRequest.Delete(entity), pool, volume));
+            context.plans().propose(Proposal.of(new VolumeRequest.Delete(entity)));
         } else if (kind.isOfSnapshot()) {
             context.start(
                     "look for snapshots",
@@ -256,12 +255,6 @@ final class VolumeTab {
                                 context.image(),
                                 context.tasks(),
                                 done),
-                (request, edit) ->
-                        context.plans().run(proposal(request, pool, volume).editedBy(edit)));
-    }
-
-    private static Proposal proposal(VolumeRequest request, String pool, StorageVolume volume) {
-        return Proposal.of(request)
-                .with(planning -> planning.withVolumes(Map.of(pool, List.of(volume))));
+                (request, edit) -> context.plans().run(Proposal.of(request).editedBy(edit)));
     }
 }

@@ -2,6 +2,8 @@ package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.members.QuorumTexts;
@@ -12,7 +14,6 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.internal.OwnWorkGuard;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -34,9 +35,10 @@ public final class Forecasts {
         this.messages = messages;
     }
 
-    /// Gives the rolling maintenance or the repair that forbids a request, if any.
+    /// Gives the missing right, rolling maintenance or repair that forbids a request, if any.
     Optional<DragForecast> refusal(MemberRequest request, ClusterImage image) {
-        return OwnWorkGuard.refusal(request, image)
+        return Planner.refusals(Footprints.of(request, image), image).stream()
+                .findFirst()
                 .map(why ->
                         new DragForecast(messages.text(why.headline()), "", Tone.DANGER, Map.of()));
     }

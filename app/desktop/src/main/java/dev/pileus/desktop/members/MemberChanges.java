@@ -1,75 +1,29 @@
 package dev.pileus.desktop.members;
 
-import dev.pileus.client.ClientException;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.definitions.PoolVolumes;
-import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
-import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Removes and edits members, and moves instances between them. For the FX thread.
 public final class MemberChanges {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
-
     private final ClusterContext context;
 
     public MemberChanges(ClusterContext context) {
         this.context = context;
     }
 
-    /// Proposes the removal of a member after listing the custom volumes and querying Ceph, since
-    /// the loaded cluster state has neither.
+    /// Proposes the removal of a member. A retry reads its volumes and asks Ceph again.
     void remove(String member) {
-        var image = context.image();
-        if (!Quorum.of(image).holds()) {
-            proposeRemoval(member, planning -> planning); // asking would only hang
-            return;
-        }
-        context.tasks()
-                .<UnaryOperator<PlanningContext>>start(
-                        "look for what lies on " + member,
-                        context.lifetime(),
-                        () -> removalInputs(image, member),
-                        inputs -> proposeRemoval(member, inputs),
-                        failure -> {
-                            LOG.warn("What lies on {} is not known", member, failure);
-                            proposeRemoval(member, planning -> planning);
-                        });
-    }
-
-    private void proposeRemoval(String member, UnaryOperator<PlanningContext> inputs) {
         context.plans()
                 .propose(
                         Proposal.of(new MemberRequest.Remove(member))
-                                .with(inputs)
                                 .retriedBy(() -> remove(member)));
-    }
-
-    /// Queries Ceph and lists the volumes and buckets, which the plan for a member's removal needs;
-    /// blocks.
-    private UnaryOperator<PlanningContext> removalInputs(ClusterImage image, String member) {
-        var ceph =
-                CephRemovalPlan.ask(
-                        context.server(), context.connection().cephServices(), image, member);
-        try {
-            var volumes = new PoolVolumes(context.server(), image).byPool();
-            return planning -> planning.withCeph(ceph).withVolumes(volumes);
-        } catch (ClientException failure) {
-            LOG.warn("The volumes on {} are not known", member, failure);
-            return planning -> planning.withCeph(ceph);
-        }
     }
 
     /// Starts the instances that a failed evacuation or restore has left stopped.

@@ -90,7 +90,7 @@ final class PlanDialog implements Content, PlanDialogHost {
     public void save(PlanOption option, Consumer<Remark> result) {
         option.source()
                 .ifPresentOrElse(
-                        source -> service.saver().save(source.request(), source.context(), result),
+                        source -> service.saver().save(source.request(), source.facts(), result),
                         () -> result.accept(Remark.caution("planfile.unsaved.noRequest")));
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.plan;
 
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 
@@ -11,5 +12,10 @@ import java.util.List;
 record PlanJob(Subject subject, List<PlanOption> options, boolean undoes) {
     PlanJob {
         options = List.copyOf(options);
+    }
+
+    PlanJob startedIn(ClusterImage image) {
+        return new PlanJob(
+                subject, options.stream().map(one -> one.startedIn(image)).toList(), undoes);
     }
 }

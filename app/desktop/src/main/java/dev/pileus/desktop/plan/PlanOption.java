@@ -3,15 +3,18 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sequel;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
-import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +31,7 @@ import java.util.function.Supplier;
 ///   cluster state. It receives the failed plan and its completed rows. If empty, a retry
 ///   recomputes the plan
 /// @param next returns the extra action to offer when the change has ended
-/// @param source the request behind the plan; empty for an undo or a repair, which cannot be saved
+/// @param source the request behind the plan; empty for a repair
 /// @param scripted whether planning may run a placement scriptlet, which can take most of a second
 record PlanOption(
         Phrase title,
@@ -37,10 +40,14 @@ record PlanOption(
         Function<Outcome, Optional<WindowNotice.Choice>> next,
         Optional<Source> source,
         Predicate<ClusterImage> scripted) {
-    /// The request and planning context from which a plan is computed.
-    record Source(Plannable request, PlanningContext context) {
+    /// The request and the facts from which a plan is computed.
+    record Source(Request request, Facts facts) {
+        private Footprint footprint() {
+            return request.touches(facts);
+        }
+
         private boolean mayRunScriptlet(ClusterImage image) {
-            return switch (request) {
+            return switch (Requests.plannable(request)) {
                 case SettingsRequest(var changes) ->
                         changes.stream().anyMatch(one -> one.key().equals(ScriptletSetup.KEY));
                 case MemberRequest.Evacuate _, MemberRequest.Remove _, InstanceRequest.Move _ ->
@@ -69,12 +76,9 @@ record PlanOption(
         this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
     }
 
-    /// Returns whether the request is of a kind that no plan file can hold, such as a backup.
+    /// Returns whether the request is of a kind that no plan file can hold, such as an undo.
     boolean lacksFileFormat() {
-        return source.map(Source::request)
-                .filter(request ->
-                        !(request instanceof ChangeRequest || request instanceof InternalRequest))
-                .isPresent();
+        return source.filter(one -> !Requests.isRegistered(one.request())).isPresent();
     }
 
     /// Computes this option's plan from the latest cluster state.
@@ -82,18 +86,47 @@ record PlanOption(
         return planner.get().get();
     }
 
+    /// Returns what plans a request for the latest cluster state.
+    static Supplier<Supplier<? extends PlannedChange>> planner(
+            Request request, Facts facts, Supplier<ClusterImage> cluster) {
+        return () -> {
+            var now = facts.at(cluster.get());
+            return () -> Planner.plan(request, now);
+        };
+    }
+
+    /// Returns this option with the state in which its plan starts. Its follow-ups keep the
+    /// footprint of that moment, such as the member that a move has left.
+    PlanOption startedIn(ClusterImage image) {
+        var started = source.map(one -> new Source(one.request(), one.facts().at(image)));
+        return new PlanOption(title, planner, again, next, started, scripted);
+    }
+
     /// Returns the option for a follow-up to this change, such as its undo, which may run the same
     /// scriptlet.
-    PlanOption followedBy(PlannedChange.FollowUp followUp, Supplier<ClusterImage> cluster) {
+    PlanOption followedBy(
+            Subject subject, PlannedChange.FollowUp followUp, Supplier<ClusterImage> cluster) {
+        return of(Sequel.of(subject, footprint(), followUp), cluster);
+    }
+
+    /// Returns the option that runs a failed plan again, if the guards still allow it.
+    PlanOption repeating(Subject subject, PlannedChange failed, Supplier<ClusterImage> cluster) {
+        var footprint = startedIn(cluster.get()).footprint();
+        return of(new Sequel(subject, footprint, _ -> failed), cluster);
+    }
+
+    private Footprint footprint() {
+        return source.map(Source::footprint).orElse(Footprint.NONE);
+    }
+
+    private PlanOption of(Sequel sequel, Supplier<ClusterImage> cluster) {
+        var facts = Facts.of(cluster.get(), "");
         return new PlanOption(
                 Phrase.verbatim(""),
-                () -> {
-                    var image = cluster.get();
-                    return () -> followUp.change().apply(image);
-                },
+                planner(sequel, facts, cluster),
                 Optional.empty(),
                 _ -> Optional.empty(),
-                Optional.empty(),
+                Optional.of(new Source(sequel, facts)),
                 scripted);
     }
 

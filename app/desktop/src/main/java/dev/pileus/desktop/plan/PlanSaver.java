@@ -1,7 +1,7 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.text.Remark;
 import java.util.function.Consumer;
 
@@ -12,5 +12,5 @@ public interface PlanSaver {
     ///
     /// @param result receives where the plan is, or why it was not saved; nothing if the user
     ///   cancels
-    void save(Plannable request, PlanningContext context, Consumer<Remark> result);
+    void save(Request request, Facts facts, Consumer<Remark> result);
 }

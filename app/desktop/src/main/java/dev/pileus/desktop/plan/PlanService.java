@@ -12,6 +12,10 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
@@ -41,7 +45,7 @@ public final class PlanService {
     private final PlanActivity activity;
     private final Tasks tasks;
     private final ClusterConnection connection;
-    private final PlanningContext planning;
+    private final Sources sources;
     private final PlanRunner runner;
     private final Runnable refresh;
     private final Lifetime lifetime;
@@ -58,7 +62,6 @@ public final class PlanService {
 
     /// Creates the plan service for one connection.
     ///
-    /// @param remote the cluster's remote name in the `incus` or `lxc` client; may be empty
     /// @param refresh reloads the cluster; called after each change
     /// @param lifetime ends when the cluster is no longer shown
     public PlanService(
@@ -66,20 +69,28 @@ public final class PlanService {
             ShownCluster cluster,
             Activity activity,
             Tasks tasks,
-            ClusterConnection connection,
-            String remote,
+            Sources sources,
             Runnable refresh,
             Lifetime lifetime) {
         this.shell = shell;
         this.cluster = cluster;
         this.activity = new PlanActivity(activity, shell, lifetime, work);
         this.tasks = tasks;
-        this.connection = connection;
-        this.planning = PlanningContext.of(remote);
+        this.connection = sources.connection();
+        this.sources = sources;
         this.runner = PlanRunner.of(connection);
         this.refresh = refresh;
         this.lifetime = lifetime;
         this.notices = new PlanNotices(shell, running, lifetime);
+    }
+
+    /// Returns what a form reads a request's needs from.
+    public Sources sources() {
+        return sources;
+    }
+
+    public void propose(Request request) {
+        propose(Proposal.of(request));
     }
 
     public void propose(Plannable request) {
@@ -89,19 +100,34 @@ public final class PlanService {
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
     /// the cluster changes. If a change to the same entity is running, shows that change instead.
     public void propose(Proposal proposal) {
-        propose(proposal.request(), options(proposal));
+        read(proposal, read -> propose(read.request(), options(read)));
+    }
+
+    /// Reads what the proposal still needs, in the background.
+    private void read(Proposal proposal, Consumer<Proposal> then) {
+        var image = cluster.image().get();
+        if (proposal.isRead(image)) {
+            then.accept(proposal);
+        } else if (!refuseIfReadOnly()) {
+            tasks.start(
+                    "read for a plan of " + proposal.request().subject().name(),
+                    lifetime,
+                    () -> proposal.read(sources, image),
+                    then,
+                    failure -> shell.tell(Tone.DANGER, ErrorTexts.of(failure)));
+        }
     }
 
     private List<PlanOption> options(Proposal proposal) {
         return proposal.options(
-                planning,
+                sources.remote(),
                 this::imageFor,
                 failure -> shell.dialog().get().ifPresent(form -> form.showFailure(failure)));
     }
 
     /// Opens the plan dialog for a plan file.
     public void propose(PlanApplication application, PlanningContext context) {
-        var request = application.saved().request();
+        var request = Requests.of(application.saved().request());
         var option =
                 new PlanOption(
                         Phrase.verbatim(""),
@@ -112,7 +138,9 @@ public final class PlanService {
                         },
                         Optional.empty(),
                         _ -> Optional.empty(),
-                        Optional.of(new PlanOption.Source(request, context)));
+                        Optional.of(
+                                new PlanOption.Source(
+                                        request, Contexts.facts(imageFor(request), context))));
         propose(request, List.of(option));
     }
 
@@ -134,7 +162,7 @@ public final class PlanService {
         return saver;
     }
 
-    private void propose(Plannable request, List<PlanOption> options) {
+    private void propose(Request request, List<PlanOption> options) {
         propose(
                 request.plansRemainder()
                         ? new PlanJob(request.subject(), options, false)
@@ -156,6 +184,10 @@ public final class PlanService {
         }
     }
 
+    public void run(Request request) {
+        run(Proposal.of(request));
+    }
+
     public void run(Plannable request) {
         run(Proposal.of(request));
     }
@@ -163,8 +195,12 @@ public final class PlanService {
     /// Runs a request without confirmation; does nothing if nothing would change. Shows the plan
     /// dialog instead if the runner needs the consent of the user, as on a production cluster.
     public void run(Proposal proposal) {
-        var options = options(proposal);
-        plan(options.getFirst(), plan -> run(proposal, options, plan));
+        read(
+                proposal,
+                read -> {
+                    var options = options(read);
+                    plan(options.getFirst(), plan -> run(read, options, plan));
+                });
     }
 
     /// Computes a plan once; in the background if a placement scriptlet may have to run.
@@ -194,8 +230,8 @@ public final class PlanService {
 
     /// Returns the cluster state to plan a request with. Only for a move does it include the
     /// instances' disk usage, which changes every few seconds.
-    private ClusterImage imageFor(Plannable request) {
-        return request instanceof InstanceRequest.Move
+    private ClusterImage imageFor(Request request) {
+        return Requests.plannable(request) instanceof InstanceRequest.Move
                 ? cluster.states().image().getValue()
                 : cluster.image().get();
     }
@@ -211,7 +247,8 @@ public final class PlanService {
                                     plan(
                                             undoes
                                                     ? option
-                                                    : new PlanOption(option.title(), () -> shown),
+                                                    : option.repeating(
+                                                            subject, shown, cluster.image()::get),
                                             plan -> start(job, plan, confirmed(shown), done));
                                 }));
         return new PlanJob(subject, retried.toList(), undoes);
@@ -266,7 +303,7 @@ public final class PlanService {
     /// @param done the rows that an earlier attempt has completed
     private void start(PlanJob job, PlannedChange change, Consent consent, Set<Object> done) {
         var subject = job.subject();
-        var started = running.add(job, new PlanRun(change, done));
+        var started = running.add(job.startedIn(cluster.image().get()), new PlanRun(change, done));
         notices.started(subject);
         activity.show(started);
         tasks.start(
@@ -351,7 +388,8 @@ public final class PlanService {
     }
 
     private void follow(PlanJob ended, FollowUp next) {
-        var option = ended.options().getFirst().followedBy(next, cluster.image()::get);
+        var option =
+                ended.options().getFirst().followedBy(ended.subject(), next, cluster.image()::get);
         var job = resumable(ended.subject(), List.of(option), next.isUndo());
         plan(option, plan -> startOrPropose(job, plan));
     }

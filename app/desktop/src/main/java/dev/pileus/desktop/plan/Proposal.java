@@ -3,43 +3,55 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /// A change request for the plan dialog, with its variants (such as evacuation modes) and the
 /// follow-up action (such as Undo) shown with its outcome. Immutable.
 public final class Proposal {
     private final List<Variant> variants;
-    private final UnaryOperator<PlanningContext> context;
+    private final Map<Need<?>, Object> known;
     private final Function<Outcome, Optional<WindowNotice.Choice>> next;
     private final Optional<Runnable> retry;
 
     private Proposal(
             List<Variant> variants,
-            UnaryOperator<PlanningContext> context,
+            Map<Need<?>, Object> known,
             Function<Outcome, Optional<WindowNotice.Choice>> next,
             Optional<Runnable> retry) {
         this.variants = List.copyOf(variants);
-        this.context = context;
+        this.known = known;
         this.next = next;
         this.retry = retry;
     }
 
     /// One way to make a change, such as an evacuation mode.
-    public record Variant(Phrase title, Plannable request) {}
+    public record Variant(Phrase title, Request request) {
+        public Variant(Phrase title, Plannable request) {
+            this(title, Requests.of(request));
+        }
+    }
 
     public static Proposal of(Plannable request) {
+        return of(Requests.of(request));
+    }
+
+    public static Proposal of(Request request) {
         return of(List.of(new Variant(Phrase.verbatim(""), request)));
     }
 
@@ -47,13 +59,27 @@ public final class Proposal {
     ///
     /// @param variants at least one; the first is the default
     public static Proposal of(List<Variant> variants) {
-        return new Proposal(
-                variants, UnaryOperator.identity(), _ -> Optional.empty(), Optional.empty());
+        return new Proposal(variants, Map.of(), _ -> Optional.empty(), Optional.empty());
     }
 
-    /// Returns a copy that adds data to the planning context, such as the pools' volumes.
-    public Proposal with(UnaryOperator<PlanningContext> addition) {
-        return new Proposal(variants, addition, next, retry);
+    /// Returns a copy with the facts that a form has read already.
+    public Proposal with(Facts read) {
+        return new Proposal(variants, read.values(), next, retry);
+    }
+
+    /// Returns whether every need of the variants has its value.
+    boolean isRead(ClusterImage image) {
+        return variants.stream()
+                .allMatch(one -> known.keySet().containsAll(one.request().needs(image)));
+    }
+
+    /// Returns a copy with the values of the remaining needs; blocks.
+    Proposal read(Sources sources, ClusterImage image) {
+        var facts = new Facts(image, sources.remote(), known);
+        for (var variant : variants) {
+            facts = Planner.read(variant.request(), sources, facts);
+        }
+        return with(facts);
     }
 
     /// Returns a copy that offers to reopen the form after a failure.
@@ -69,14 +95,14 @@ public final class Proposal {
     /// Returns a copy whose retry runs `again` instead of resuming the plan, for a request whose
     /// planning data must be read anew.
     public Proposal retriedBy(Runnable again) {
-        return new Proposal(variants, context, next, Optional.of(again));
+        return new Proposal(variants, known, next, Optional.of(again));
     }
 
     private Proposal then(boolean afterSuccess, Phrase title, Runnable work) {
         var choice = Optional.of(new WindowNotice.Choice(title, work));
         return new Proposal(
                 variants,
-                context,
+                known,
                 outcome -> choice.filter(_ -> outcome.isDone() == afterSuccess),
                 retry);
     }
@@ -95,7 +121,7 @@ public final class Proposal {
 
     /// Returns the default change request: the first of the alternatives, such as evacuation modes,
     /// that the user can choose from.
-    Plannable request() {
+    Request request() {
         return variants.getFirst().request();
     }
 
@@ -105,26 +131,24 @@ public final class Proposal {
     /// @param image returns the latest cluster state for a request
     /// @param reopened receives the failure once the form is open again
     List<PlanOption> options(
-            PlanningContext base,
-            Function<Plannable, ClusterImage> image,
-            Consumer<Remark> reopened) {
-        var planning = context.apply(base);
+            String remote, Function<Request, ClusterImage> image, Consumer<Remark> reopened) {
+        var facts = new Facts(image.apply(request()), remote, known);
         Optional<BiConsumer<PlannedChange, Set<Object>>> again =
                 retry.map(work -> (_, _) -> work.run());
         return variants.stream()
                 .map(variant ->
                         new PlanOption(
                                 variant.title(),
-                                () -> {
-                                    var now = image.apply(variant.request());
-                                    return () -> ReviewedPlans.of(variant.request(), now, planning);
-                                },
+                                PlanOption.planner(
+                                        variant.request(),
+                                        facts,
+                                        () -> image.apply(variant.request())),
                                 again,
                                 outcome ->
                                         next.apply(outcome)
                                                 .map(choice ->
                                                         explained(choice, outcome, reopened)),
-                                Optional.of(new PlanOption.Source(variant.request(), planning))))
+                                Optional.of(new PlanOption.Source(variant.request(), facts))))
                 .toList();
     }
 }

@@ -5,14 +5,16 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
-import dev.pileus.model.planfile.PlanInputs;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
@@ -72,7 +74,7 @@ public final class PlanFileActions {
 
     /// Saves a request's plan to a file. Computes the plan before asking for the file name, since
     /// the cluster may change meanwhile.
-    private void save(Plannable request, PlanningContext planning, Consumer<Remark> result) {
+    private void save(Request request, Facts facts, Consumer<Remark> result) {
         var image = context.image();
         var name = context.clusterName();
         var messages = messages();
@@ -80,9 +82,9 @@ public final class PlanFileActions {
                 "plan for a file",
                 () ->
                         SavedPlan.of(
-                                request,
+                                Requests.plannable(request),
                                 image,
-                                planning,
+                                Contexts.of(facts),
                                 PlannedCluster.of(name, context.connection(), image),
                                 messages),
                 plan ->
@@ -107,12 +109,7 @@ public final class PlanFileActions {
 
     private void open(Path file) {
         var image = context.image();
-        var inputs =
-                new PlanInputs(
-                        context.connection(),
-                        context.remote(),
-                        services.book(),
-                        services.connector());
+        var sources = context.plans().sources();
         var applied = new AppliedPlans(services.book().directory(), services.time());
         context.start(
                 "open a plan",
@@ -121,7 +118,7 @@ public final class PlanFileActions {
                     plan.cluster().verify(image);
                     return new Opened(
                             new PlanApplication(plan, applied, false),
-                            inputs.contextFor(plan.request(), image));
+                            Contexts.read(plan.request(), sources, image));
                 },
                 opened -> context.plans().propose(opened.application(), opened.planning()),
                 failure -> context.shell().tell(Tone.DANGER, words(failure)));

@@ -4,7 +4,6 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.status.States;
@@ -13,11 +12,8 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// Registers the actions that edit the snapshot schedules of instances and custom volumes.
@@ -38,10 +34,7 @@ public record ScheduleActions(
                                 entity ->
                                         settings(entity, context.image())
                                                 .ifPresent(settings ->
-                                                        edit(
-                                                                (Entity.Instance) entity,
-                                                                settings,
-                                                                UnaryOperator.identity())))
+                                                        edit((Entity.Instance) entity, settings)))
                         .unless(entity ->
                                 settings(entity, context.image()).isPresent()
                                         ? Optional.empty()
@@ -65,21 +58,12 @@ public record ScheduleActions(
     }
 
     private void editVolume(Entity.Volume subject) {
-        volumes.apply(subject)
-                .ifPresent(volume ->
-                        edit(
-                                subject,
-                                SnapshotSettings.of(volume),
-                                planning ->
-                                        planning.withVolumes(
-                                                Map.of(subject.pool(), List.of(volume)))));
+        volumes.apply(subject).ifPresent(volume -> edit(subject, SnapshotSettings.of(volume)));
     }
 
-    private void edit(
-            Entity subject, SnapshotSettings present, UnaryOperator<PlanningContext> planning) {
+    private void edit(Entity subject, SnapshotSettings present) {
         context.<ScheduleRequest>ask(
                 done -> new ScheduleWorkflow(subject, present, context.tasks(), done),
-                (request, edit) ->
-                        context.plans().run(Proposal.of(request).with(planning).editedBy(edit)));
+                (request, edit) -> context.plans().run(Proposal.of(request).editedBy(edit)));
     }
 }

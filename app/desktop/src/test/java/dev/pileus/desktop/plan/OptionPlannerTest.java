@@ -6,6 +6,8 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.scriptlet.ScriptletSetup;
@@ -70,7 +72,8 @@ class OptionPlannerTest {
         var undo =
                 new PlannedChange.FollowUp(
                         PlannedChange.FollowUp.UNDO, _ -> scriptlet("node2").plan());
-        planner.plan(scriptlet("node1").followedBy(undo, () -> IMAGE), IMAGE);
+        planner.plan(
+                scriptlet("node1").followedBy(SettingsRequest.SUBJECT, undo, () -> IMAGE), IMAGE);
         takeResult();
         assertThat(threads).hasSize(1).doesNotContain(Thread.currentThread());
     }
@@ -99,6 +102,6 @@ class OptionPlannerTest {
                         },
                 Optional.empty(),
                 _ -> Optional.empty(),
-                Optional.of(new PlanOption.Source(request, context)));
+                Optional.of(new PlanOption.Source(Requests.of(request), Facts.of(IMAGE, ""))));
     }
 }

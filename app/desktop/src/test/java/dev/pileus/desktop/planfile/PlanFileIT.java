@@ -18,6 +18,7 @@ import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
@@ -27,6 +28,7 @@ import dev.pileus.model.store.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +76,12 @@ class PlanFileIT {
                             window.cluster(),
                             window.activity(),
                             tasks,
-                            connection,
-                            "",
+                            new Sources(
+                                    connection,
+                                    "",
+                                    services.book(),
+                                    services.connector(),
+                                    Clock.systemUTC()),
                             () -> {},
                             lifetime);
             var context =

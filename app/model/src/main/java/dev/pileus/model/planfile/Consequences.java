@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
@@ -13,7 +14,6 @@ import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -48,7 +48,7 @@ final class Consequences {
     static List<Consequence> of(
             Plannable request, ClusterImage image, PlanningContext context, Messages messages) {
         return list(
-                ReviewedPlans.of(request, withoutUsage(image), context),
+                Requests.reviewed(request, withoutUsage(image), context),
                 request,
                 image,
                 context,

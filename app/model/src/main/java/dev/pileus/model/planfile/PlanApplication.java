@@ -4,9 +4,9 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -66,7 +66,7 @@ public final class PlanApplication {
         var plan =
                 Consequences.areOfPlainWrite(file, image, context)
                         ? file.request().plan(image, context)
-                        : ReviewedPlans.of(file.request(), image, context);
+                        : Requests.reviewed(file.request(), image, context);
         return new ReopenedPlan(
                 plan, begun ? List.of() : objections(image, context, messages), this);
     }

@@ -7,8 +7,7 @@ import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.config.YamlDocument;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.internal.InternalRequest;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -47,7 +46,7 @@ public final class PlanFormat {
             String title,
             Instant savedAt,
             PlannedCluster cluster,
-            InternalRequest request,
+            Requests.View request,
             List<PlanFile.Consequence> consequences)
             implements SavedPlan {}
 
@@ -186,7 +185,7 @@ public final class PlanFormat {
     /// Returns a hash that identifies a plan in all copies of its file, and stays the same in later
     /// releases.
     static String id(SavedPlan plan) {
-        var type = RequestMapping.typeName(ChangeRequest.class, plan.request().getClass());
+        var type = RequestMapping.nameOf(plan.request());
         return sha256(
                 String.join(
                         "\n",

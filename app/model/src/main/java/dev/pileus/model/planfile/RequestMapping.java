@@ -1,8 +1,12 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.wiring.RequestKinds;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.Subject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -72,12 +76,13 @@ final class RequestMapping {
                 yield map;
             }
             case Enum<?> constant -> name(constant);
+            case Requests.View(var request) -> write(request, Request.class);
             case Record part when isOpen(raw) -> {
                 var kind = kinds().filter(one -> typeOf(one, raw).isInstance(part)).findFirst();
                 yield Collections.singletonMap(
                         kind.orElseThrow().id(), write(part, part.getClass()));
             }
-            case Record part when raw.isSealed() ->
+            case Record part when hasCases(raw) ->
                     Collections.singletonMap(
                             typeName(raw, part.getClass()), write(part, part.getClass()));
             case Record part -> {
@@ -124,7 +129,10 @@ final class RequestMapping {
             var id = String.join(", ", node.entries().keySet());
             return read(node.get(id), typeOf(named(id, kinds(), ResourceKind.Descriptor::id), raw));
         }
-        if (raw.isSealed()) {
+        if (raw == Requests.View.class) {
+            return new Requests.View((Request) read(node, Request.class));
+        }
+        if (hasCases(raw)) {
             var name = String.join(", ", node.entries().keySet());
             return read(node.get(name), named(name, cases(raw), one -> typeName(raw, one)));
         }
@@ -197,11 +205,23 @@ final class RequestMapping {
         return reader;
     }
 
-    /// Returns the records that a sealed type permits, directly or not.
+    private static boolean hasCases(Class<?> type) {
+        return type.isSealed() || type == Request.class;
+    }
+
+    /// Returns the records that a sealed type permits, directly or not, or the registered requests.
     static Stream<Class<?>> cases(Class<?> type) {
+        if (type == Request.class) {
+            return RequestKinds.ALL.stream().flatMap(RequestMapping::cases);
+        }
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(RequestMapping::cases)
                 : Stream.of(type);
+    }
+
+    static String nameOf(Plannable request) {
+        Object named = request instanceof Requests.View(var inner) ? inner : request;
+        return typeName(Request.class, named.getClass());
     }
 
     /// Returns a type's name in plan files: `member.evacuate` for `MemberRequest.Evacuate`, and

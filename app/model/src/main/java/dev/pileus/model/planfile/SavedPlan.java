@@ -1,11 +1,10 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.InternalRequest;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -31,7 +30,7 @@ public interface SavedPlan {
         if (secret.isPresent()) {
             throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
         }
-        var plan = ReviewedPlans.of(request, image, context);
+        var plan = Requests.reviewed(request, image, context);
         if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
             throw new PlanFileException(
                     Phrase.of(
@@ -44,7 +43,7 @@ public interface SavedPlan {
         var consequences = Consequences.of(request, image, context, messages);
         return switch (request) {
             case ChangeRequest change -> new PlanFile(title, now, cluster, change, consequences);
-            case InternalRequest change ->
+            case Requests.View change when Requests.isRegistered(change.request()) ->
                     new PlanFormat.Version2(title, now, cluster, change, consequences);
             default -> throw new PlanFileException(Phrase.of("planfile.unsaved.noRequest"));
         };
@@ -64,7 +63,7 @@ public interface SavedPlan {
     default String suggestedName() {
         var subjects = request().subject().all();
         var name =
-                RequestMapping.typeName(ChangeRequest.class, request().getClass())
+                RequestMapping.nameOf(request())
                         + (subjects.size() == 1 ? "-" + subjects.getFirst().name() : "");
         return name.replaceAll("[^\\p{L}\\p{N}_]+", "-").replaceFirst("-$", "") + ".yaml";
     }

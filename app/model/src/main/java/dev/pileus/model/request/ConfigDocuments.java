@@ -11,11 +11,12 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.RoleGuard;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import java.util.Optional;
@@ -60,7 +61,15 @@ public final class ConfigDocuments {
                 ? of(entity, server, send::accept)
                 : ResourceKinds.of(subject)
                         .map(kind ->
-                                document(kind, subject, server, ResourceRequest.Edit::new, send));
+                                document(
+                                        kind,
+                                        subject,
+                                        server,
+                                        (one, update, etag) ->
+                                                Requests.plannable(
+                                                        new ResourceRequest.Edit(
+                                                                one, update, etag)),
+                                        send));
     }
 
     private static YamlDocument<MemberUpdate> member(

@@ -1,6 +1,5 @@
 package dev.pileus.model.request;
 
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberRemoval;
@@ -34,12 +33,6 @@ public sealed interface MemberRequest extends ChangeRequest {
                     context.commands(image),
                     "",
                     image.member(member).filter(MemberImage::hasManagedCeph).isPresent());
-        }
-
-        @Override
-        public PlannedChange plan(ClusterImage image, PlanningContext context) {
-            return HostServicePlan.evacuation(
-                    MemberRequest.super.plan(image, context), image, member);
         }
 
         @Override
@@ -77,11 +70,6 @@ public sealed interface MemberRequest extends ChangeRequest {
         @Override
         public Entity subject() {
             return new Entity.Member(member);
-        }
-
-        @Override
-        public PlannedChange plan(ClusterImage image, PlanningContext context) {
-            return HostServicePlan.removal(MemberRequest.super.plan(image, context), image, member);
         }
 
         @Override

@@ -1,8 +1,7 @@
 package dev.pileus.model.request;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.planning.RefusedPlan;
-import dev.pileus.model.request.internal.OwnWorkGuard;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 
@@ -15,14 +14,7 @@ public interface Plannable {
     /// Computes the plan to show and run, without asking a server. It has an obstacle if the client
     /// lacks a right that it needs, or if it conflicts with a rolling maintenance or a repair.
     default PlannedChange plan(ClusterImage image, PlanningContext context) {
-        var draft = draft(image, context);
-        var forbidden = RequestRights.refusal(this, image);
-        if (forbidden.isPresent()) {
-            return new RefusedPlan(draft, forbidden.get(), true);
-        }
-        return OwnWorkGuard.refusal(this, image)
-                .<PlannedChange>map(why -> new RefusedPlan(draft, why, false))
-                .orElse(draft);
+        return Requests.plan(this, image, context);
     }
 
     /// Computes the plan without the obstacles that [#plan] adds. For previews only; run the result

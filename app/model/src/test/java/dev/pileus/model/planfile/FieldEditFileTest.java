@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.model.internal.forms.FieldEdit;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
-import dev.pileus.model.request.internal.FieldEdit;
-import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +25,8 @@ class FieldEditFileTest {
     void survivesAFile() {
         var edit = edit(Field.ofMember("m1", "parent"), "eth0", "eth1");
         var text =
-                YamlWriter.write(
-                        Objects.requireNonNull(RequestMapping.write(edit, InternalRequest.class)));
-        assertThat(RequestMapping.read(YamlReader.read(text), InternalRequest.class))
-                .isEqualTo(edit);
+                YamlWriter.write(Objects.requireNonNull(RequestMapping.write(edit, Request.class)));
+        assertThat(RequestMapping.read(YamlReader.read(text), Request.class)).isEqualTo(edit);
         assertThat(RequestSecrets.find(edit)).isEmpty();
     }
 

@@ -12,12 +12,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.resource.SampleKind;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.GroupRequest;
 import dev.pileus.model.request.SettingsRequest;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.settings.SettingChange;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -61,7 +62,11 @@ class PlanFormatTest {
                 new ResourceRequest.Edit(SampleKind.WEB, new ConfigUpdate("new", Map.of()), "e1");
         var saved =
                 SavedPlan.of(
-                        request, image, SamplePlans.CONTEXT, plan.cluster(), SamplePlans.ENGLISH);
+                        Requests.plannable(request),
+                        image,
+                        SamplePlans.CONTEXT,
+                        plan.cluster(),
+                        SamplePlans.ENGLISH);
         var file = folder.resolve(saved.suggestedName());
         PlanFormat.save(saved, file);
 

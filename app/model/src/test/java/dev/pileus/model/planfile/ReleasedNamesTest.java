@@ -2,8 +2,8 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.request.internal.InternalRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +28,10 @@ class ReleasedNamesTest {
 
     private static Set<String> names() {
         var names = new TreeSet<String>();
-        RequestMapping.cases(InternalRequest.class)
+        RequestMapping.cases(Request.class)
                 .forEach(type ->
                         RequestMappingTest.collect(
-                                RequestMapping.typeName(InternalRequest.class, type), type, names));
+                                RequestMapping.typeName(Request.class, type), type, names));
         for (var kind : ResourceKinds.COLLECTIONS) {
             var descriptor = kind.descriptor();
             RequestMappingTest.collect(descriptor.id() + " subject", descriptor.subject(), names);

@@ -23,16 +23,16 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.ArchiveRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.internal.InternalRequest;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
 import dev.pileus.model.internal.resource.ResourceLists;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -73,14 +73,15 @@ final class ReleasedPlans {
         var image = image(request);
         assertThat(request.plan(image, context()).obstacles()).isEmpty();
         var cluster = PlannedCluster.of("prod", "https://m1:8443", image);
-        PlanFormat.save(SavedPlan.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
+        PlanFormat.save(
+                SavedPlan.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
     }
 
     static Plannable request(YamlNode sample) {
         try {
             return (Plannable) RequestMapping.read(sample, ChangeRequest.class);
         } catch (RequestMapping.UnknownNameException later) {
-            return (Plannable) RequestMapping.read(sample, InternalRequest.class);
+            return (Plannable) RequestMapping.read(sample, Requests.View.class);
         }
     }
 
@@ -124,7 +125,10 @@ final class ReleasedPlans {
                         "instance_project_move",
                         "instances_rebuild",
                         "network_acl");
-        var acl = Json.mapper().readValue("{\"name\": \"web\", \"project\": \"default\"}", NetworkAcl.class);
+        var acl =
+                Json.mapper()
+                        .readValue(
+                                "{\"name\": \"web\", \"project\": \"default\"}", NetworkAcl.class);
         return ResourceLists.add(image(request, extensions), NetworkAclKind.INSTANCE, List.of(acl));
     }
 
@@ -136,7 +140,8 @@ final class ReleasedPlans {
                 SamplePlans.image(
                         Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
                                 .administered()
-                                .extension("cluster_healing").extension(extensions.toArray(String[]::new))
+                                .extension("cluster_healing")
+                                .extension(extensions.toArray(String[]::new))
                                 .config("core.https_address", "m1:8443")
                                 .status("Evacuated", "m4")
                                 .groups("m3", "default", "gpu")

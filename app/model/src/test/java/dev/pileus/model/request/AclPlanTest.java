@@ -11,16 +11,19 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Scene;
-import dev.pileus.model.request.internal.ResourceRequest;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -162,10 +165,11 @@ class AclPlanTest {
     void followsANicThroughItsProfile() {
         var plan =
                 plan(
-                        new ConfigChange.OfProfile(
-                                new Entity.Profile("default", "lan"),
-                                new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
-                                ""));
+                        Requests.of(
+                                new ConfigChange.OfProfile(
+                                        new Entity.Profile("default", "lan"),
+                                        new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
+                                        "")));
         assertThat(cautions(plan))
                 .isEqualTo("1 instance will be cut off from all traffic on eth0. cache");
     }
@@ -194,10 +198,11 @@ class AclPlanTest {
         assertThat(
                         cautions(
                                 plan(
-                                        new ConfigChange.OfInstance(
-                                                new Entity.Instance("default", "cache"),
-                                                update,
-                                                ""))))
+                                        Requests.of(
+                                                new ConfigChange.OfInstance(
+                                                        new Entity.Instance("default", "cache"),
+                                                        update,
+                                                        "")))))
                 .contains("will be cut off");
     }
 
@@ -308,7 +313,7 @@ class AclPlanTest {
                         image(), new ResourceLists(Map.of(NetworkAclKind.INSTANCE, stale)));
         var request = new ResourceRequest.Edit(ACL, NetworkAcl.Update.EMPTY, "");
 
-        assertThat(cautions(request.plan(image, PlanningContext.of(""))))
+        assertThat(cautions(Planner.plan(request, Facts.of(image, ""))))
                 .contains("The network ACLs could not be read.");
     }
 
@@ -370,21 +375,25 @@ class AclPlanTest {
                         image().definitions().network("default", name).orElseThrow().config());
         config.putAll(keys);
         return plan(
-                new ConfigChange.OfNetwork(
-                        new Entity.Network("default", name), new ConfigUpdate("", config), ""));
+                Requests.of(
+                        new ConfigChange.OfNetwork(
+                                new Entity.Network("default", name),
+                                new ConfigUpdate("", config),
+                                "")));
     }
 
     private PlannedChange instance(String name, Map<String, String> nic) {
         var present = image().instance(new InstanceKey("default", name)).orElseThrow();
         return plan(
-                new ConfigChange.OfInstance(
-                        new Entity.Instance("default", name),
-                        present.writable().withDevices(Map.of("eth0", nic)),
-                        ""));
+                Requests.of(
+                        new ConfigChange.OfInstance(
+                                new Entity.Instance("default", name),
+                                present.writable().withDevices(Map.of("eth0", nic)),
+                                "")));
     }
 
-    private PlannedChange plan(Plannable request) {
-        return ReviewedPlans.of(request, image(), PlanningContext.of(""));
+    private PlannedChange plan(Request request) {
+        return Planner.plan(request, Facts.of(image(), ""));
     }
 
     private ClusterImage image() {

@@ -4,20 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.internal.ResourceRequest;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Peers;
@@ -126,7 +129,7 @@ class AclTrafficIT {
                 WEB,
                 DB);
         check(rules("allow protocol=icmp4", "allow destination=192.0.2.0/24"), true, true, WEB, DB);
-        console.run(saved(BRIDGE.detach(ACL.name(), console.client)));
+        console.run(saved(Requests.of(BRIDGE.detach(ACL.name(), console.client))));
         check(rules("allow-stateless", ""), false, false, WEB);
         check(rules("allow source=@external; drop source=@internal", ""), true, false, WEB);
         checkDefaultActions();
@@ -144,9 +147,8 @@ class AclTrafficIT {
 
     private void checkDeletion() throws Exception {
         var deletion = new ResourceRequest.Delete(List.of(ACL));
-        assertThat(ReviewedPlans.of(deletion, current(), PlanningContext.of("")).obstacles())
-                .isNotEmpty();
-        console.run(saved(OVN.detach(ACL.name(), console.client)));
+        assertThat(Planner.plan(deletion, Facts.of(current(), "")).obstacles()).isNotEmpty();
+        console.run(saved(Requests.of(OVN.detach(ACL.name(), console.client))));
         var before = client("network acl show guard");
         var deleted = console.run(saved(deletion));
         assertThat(client("network acl list -f csv")).isBlank();
@@ -156,7 +158,7 @@ class AclTrafficIT {
     }
 
     /// Checks that the plan says "cut off" for exactly the directions in which pings then fail.
-    private void check(Plannable request, boolean in, boolean out, Container... containers)
+    private void check(Request request, boolean in, boolean out, Container... containers)
             throws Exception {
         var plan = saved(request);
         for (var one : containers) {
@@ -206,11 +208,11 @@ class AclTrafficIT {
         }
     }
 
-    private ConfigChange attach(AclTarget target) {
-        return target.attach(ACL.name(), console.client);
+    private Request attach(AclTarget target) {
+        return Requests.of(target.attach(ACL.name(), console.client));
     }
 
-    private static Plannable rules(String ingress, String egress) {
+    private static Request rules(String ingress, String egress) {
         return new ResourceRequest.Edit(
                 ACL, new NetworkAcl.Update("", parse(ingress), parse(egress), Map.of()), "");
     }
@@ -226,13 +228,13 @@ class AclTrafficIT {
                 .toList();
     }
 
-    private PlannedChange saved(Plannable request) throws PlanFileException {
+    private PlannedChange saved(Request request) throws PlanFileException {
         var image = current();
         var context = PlanningContext.of("");
         var file = folder.resolve("plan.yaml");
         PlanFormat.save(
                 SavedPlan.of(
-                        request,
+                        Requests.plannable(request),
                         image,
                         context,
                         new PlannedCluster("test", "", cluster.fingerprint(), List.of("m1")),

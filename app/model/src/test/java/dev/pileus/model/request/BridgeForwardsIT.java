@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.JsonFields;
-import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -81,7 +84,7 @@ class BridgeForwardsIT {
             assertThat(edited.config()).containsEntry("user.team", "shop");
 
             console.run(plan(console, KIND.publish(server, FIRST, PORT)));
-            var deleted = console.run(plan(console, ResourceRequest.deletion(SECOND)));
+            var deleted = console.run(plan(console, Requests.deletion(SECOND)));
             assertThat(KIND.list(server)).map(KIND::subject).containsExactly(FIRST);
             console.undo(deleted);
             assertThat(KIND.read(server, SECOND).value()).isEqualTo(edited);
@@ -101,11 +104,13 @@ class BridgeForwardsIT {
         }
     }
 
-    private static PlannedChange plan(LiveRequests console, Plannable request) {
+    private static PlannedChange plan(LiveRequests console, Request request) {
         var listed = KIND.list(console.client);
-        return request.plan(
-                console.awaitImage(
-                        image -> KIND.doubt(image).isEmpty() && KIND.in(image).equals(listed)),
-                PlanningContext.of(""));
+        return Planner.plan(
+                request,
+                Facts.of(
+                        console.awaitImage(image ->
+                                KIND.doubt(image).isEmpty() && KIND.in(image).equals(listed)),
+                        ""));
     }
 }

@@ -9,12 +9,14 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.images.LocalImages;
+import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.copies.ImagePublication;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.internal.instances.copies.PoolMove;
 import dev.pileus.model.internal.instances.copies.ProjectMove;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
-import dev.pileus.model.request.internal.CopyRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;
@@ -269,7 +271,7 @@ class CopyRequestIT {
                                         .filter(Instance::isRunning)
                                         .map(Instance::lastUsedAt)
                                         .equals(Optional.of(get(console, key).lastUsedAt())));
-        return request.plan(image, PlanningContext.of(""));
+        return Planner.plan(request, Facts.of(image, ""));
     }
 
     private static String failure(LiveRequests console, PlannedChange plan) {

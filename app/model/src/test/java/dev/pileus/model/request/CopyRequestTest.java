@@ -7,19 +7,22 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.copies.ImagePublication;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.internal.instances.copies.PoolMove;
 import dev.pileus.model.internal.instances.copies.ProjectMove;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.internal.CopyRequest;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -143,10 +146,10 @@ class CopyRequestTest {
                 IdentityView.granting(
                         Set.of(new Permission("project", "/1.0/projects/default", "operator")));
         var image = Observations.add(image(scene(RUNNING)), operator);
-        var context = PlanningContext.of("");
         assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old")))
-                .allMatch(request -> request.plan(image, context).obstacles().isEmpty());
-        assertThat(LiveRequests.said(TO_PROJECT.plan(image, context).obstacles()))
+                .allMatch(request ->
+                        Planner.plan(request, Facts.of(image, "")).obstacles().isEmpty());
+        assertThat(LiveRequests.said(Planner.plan(TO_PROJECT, Facts.of(image, "")).obstacles()))
                 .contains("can_create_instances", "shop");
     }
 
@@ -156,7 +159,7 @@ class CopyRequestTest {
         for (var request : List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"))) {
             var saved =
                     SavedPlan.of(
-                            request,
+                            Requests.plannable(request),
                             image,
                             PlanningContext.of(""),
                             new PlannedCluster("lab", "", "ab", List.of()),
@@ -198,9 +201,9 @@ class CopyRequestTest {
     }
 
     private static PlannedChange plan(CopyRequest request, Scene scene) {
-        var plan = request.plan(image(scene), PlanningContext.of(""));
+        var plan = Planner.plan(request, Facts.of(image(scene), ""));
         PlanCase.assertTranslated(plan);
-        assertThat(request.plan(image(scene), PlanningContext.of(""))).isEqualTo(plan);
+        assertThat(Planner.plan(request, Facts.of(image(scene), ""))).isEqualTo(plan);
         return plan;
     }
 }

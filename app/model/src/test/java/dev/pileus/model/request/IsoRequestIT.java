@@ -2,8 +2,10 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.instances.iso.IsoVolumes;
-import dev.pileus.model.request.internal.IsoRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
@@ -56,6 +58,6 @@ class IsoRequestIT {
 
     private static String run(LiveRequests console, IsoRequest request) {
         return LiveRequests.said(
-                console.attempt(request.plan(console.image(), PlanningContext.of(""))).remarks());
+                console.attempt(Planner.plan(request, Facts.of(console.image(), ""))).remarks());
     }
 }

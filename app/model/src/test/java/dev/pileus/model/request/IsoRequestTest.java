@@ -10,14 +10,18 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.instances.iso.IsoUploadPlan;
 import dev.pileus.model.internal.instances.iso.IsoVolumes;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.internal.IsoRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -125,7 +129,10 @@ class IsoRequestTest {
                         false,
                         "",
                         false);
-        var plan = plan(new InstanceRequest.Create("default", machine, "m2", true), scene());
+        var plan =
+                plan(
+                        Requests.of(new InstanceRequest.Create("default", machine, "m2", true)),
+                        scene());
 
         assertThat(plan.sheet(PlanCase.ENGLISH).commands().split(" && "))
                 .containsExactly(
@@ -139,7 +146,11 @@ class IsoRequestTest {
         var cluster = new PlannedCluster("lab", "", "ab", List.of());
         var saved =
                 SavedPlan.of(
-                        UPLOAD, image(scene()), PlanningContext.of(""), cluster, PlanCase.ENGLISH);
+                        Requests.plannable(UPLOAD),
+                        image(scene()),
+                        PlanningContext.of(""),
+                        cluster,
+                        PlanCase.ENGLISH);
         var file = folder.resolve(saved.suggestedName());
         PlanFormat.save(saved, file);
 
@@ -168,12 +179,12 @@ class IsoRequestTest {
         return SampleImages.withPools(scene, Json.mapper().readValue(pools, StoragePool[].class));
     }
 
-    private static String obstacles(Plannable request, Scene scene) {
+    private static String obstacles(Request request, Scene scene) {
         return LiveRequests.said(plan(request, scene).obstacles());
     }
 
-    private static PlannedChange plan(Plannable request, Scene scene) {
-        var plan = request.plan(image(scene), PlanningContext.of(""));
+    private static PlannedChange plan(Request request, Scene scene) {
+        var plan = Planner.plan(request, Facts.of(image(scene), ""));
         PlanCase.assertTranslated(plan);
         return plan;
     }

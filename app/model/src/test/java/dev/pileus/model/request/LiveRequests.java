@@ -10,6 +10,10 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
@@ -59,6 +63,10 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return request.plan(image(), PlanningContext.of("local"));
     }
 
+    PlannedChange plan(Request request) {
+        return Planner.plan(request, Facts.of(image(), "local"));
+    }
+
     Outcome attempt(PlannedChange plan) {
         return new PlanRunner(client, () -> ConnectionMark.NONE).run(plan, Consent.to(plan), this);
     }
@@ -71,6 +79,14 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
 
     Outcome run(Plannable request) {
         return run(plan(request));
+    }
+
+    Outcome run(Request request) {
+        return run(plan(request));
+    }
+
+    void type(RealCluster cluster, Request request) {
+        type(cluster, Requests.plannable(request));
     }
 
     void undo(Outcome outcome) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.internal.network.LoadBalancerKind;
@@ -13,7 +14,10 @@ import dev.pileus.model.internal.network.NetworkPeerKind;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
-import dev.pileus.model.request.internal.ResourceRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -163,7 +167,7 @@ class PublishedPortsIT {
         var read = NetworkPeerKind.INSTANCE.read(console.client, here);
         run(new ResourceRequest.Edit(here, read.value().described("to the shop"), read.etag()));
         assertThat(client("network peer show ovn0 there")).contains("to the shop");
-        run(ResourceRequest.deletion(back));
+        run(Requests.deletion(back));
         expectPeer(here, "The other side is gone");
     }
 
@@ -199,7 +203,7 @@ class PublishedPortsIT {
         expect(remote, 8080, "Unknown: m2 does not answer", "far");
         expect(BRIDGED, 8080, "Leads to a running instance", "near");
         expect(FORWARD, 8080, "Leads to a running instance", "web");
-        assertThat(LiveRequests.said(plan(ResourceRequest.deletion(remote)).obstacles()))
+        assertThat(LiveRequests.said(plan(Requests.deletion(remote)).obstacles()))
                 .contains("No answer from m2");
 
         var edit = plan(publication(FORWARD, 8090, "198.51.100.2"));
@@ -207,7 +211,7 @@ class PublishedPortsIT {
         softly.assertThat(console.attempt(edit).isDone()).as("the edit").isFalse();
         expect(FORWARD, 8080, "Leads to a running instance", "web");
         softly.assertThat(client("network forward show ovn0 192.0.2.130")).doesNotContain("8090");
-        softly.assertThat(console.attempt(plan(ResourceRequest.deletion(FORWARD))).isDone())
+        softly.assertThat(console.attempt(plan(Requests.deletion(FORWARD))).isDone())
                 .as("the deletion")
                 .isFalse();
         softly.assertThat(client("network forward list ovn0 -f csv")).isBlank();
@@ -260,7 +264,7 @@ class PublishedPortsIT {
         run(publication(id, port, target));
     }
 
-    private Plannable publication(ForwardKind.Id id, int port, String target) {
+    private Request publication(ForwardKind.Id id, int port, String target) {
         return ForwardKind.INSTANCE.publish(
                 console.client,
                 id,
@@ -271,12 +275,12 @@ class PublishedPortsIT {
                                 + target));
     }
 
-    private void run(Plannable request) {
+    private void run(Request request) {
         console.run(plan(request));
     }
 
-    private PlannedChange plan(Plannable request) {
-        return request.plan(console.image(), PlanningContext.of(""));
+    private PlannedChange plan(Request request) {
+        return Planner.plan(request, Facts.of(console.image(), ""));
     }
 
     private String client(String line) {

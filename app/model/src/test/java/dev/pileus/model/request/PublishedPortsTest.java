@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.internal.network.LoadBalancerKind;
@@ -18,13 +19,16 @@ import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.services.internal.HostAnswers;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
@@ -224,7 +228,7 @@ class PublishedPortsTest {
                                 plan(new ResourceRequest.Edit(FORWARD, ports(WEB), "")).cautions()))
                 .contains("192.0.2.130:8081 will no longer lead to")
                 .doesNotContain("8080");
-        assertThat(LiveRequests.said(plan(ResourceRequest.deletion(FORWARD)).cautions()))
+        assertThat(LiveRequests.said(plan(Requests.deletion(FORWARD)).cautions()))
                 .contains(":8080", ":8081", ":8082");
     }
 
@@ -258,14 +262,14 @@ class PublishedPortsTest {
             var request = KIND.publish(client, FORWARD, JsonFields.parse(WEB + " listen_port=9"));
             PlanFormat.save(
                     SavedPlan.of(
-                            request,
+                            Requests.plannable(request),
                             image,
                             context,
                             new PlannedCluster("test", "", "ab".repeat(32), image.memberNames()),
                             PlanCase.ENGLISH),
                     file);
             var opened = PlanFormat.open(file).request();
-            assertThat(opened).isEqualTo(request);
+            assertThat(Requests.of(opened)).isEqualTo(request);
             ((StepPlan) opened.plan(image, context)).steps().getFirst().task().run(client);
             assertThat(script.requests().getLast())
                     .startsWith("PUT")
@@ -324,10 +328,10 @@ class PublishedPortsTest {
         }
     }
 
-    private PlannedChange plan(Plannable request) throws Exception {
+    private PlannedChange plan(Request request) throws Exception {
         try (var script = script();
                 var client = script.client()) {
-            return request.plan(image(client), PlanningContext.of(""));
+            return Planner.plan(request, Facts.of(image(client), ""));
         }
     }
 

@@ -10,8 +10,8 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Scene;
-import dev.pileus.model.request.internal.ReviewedPlans;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -79,7 +79,7 @@ class SharedEditTest {
                                 profile("web", NIC),
                                 profile("other", Map.of("type", "nic", "network", "br1"))),
                         List.of());
-        return ReviewedPlans.of(
+        return Requests.reviewed(
                 change,
                 new ClusterImage(
                         image.takenAt(),

@@ -7,12 +7,14 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.forms.devices.DeviceRow;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -188,7 +190,7 @@ class ShownCommandsIT {
     }
 
     private static void type(RealCluster cluster, ClusterImage image, FieldEdit edit) {
-        type(cluster, edit.plan(image, PlanningContext.of("")).sheet(PlanCase.ENGLISH).commands());
+        type(cluster, Planner.plan(edit, Facts.of(image, "")).sheet(PlanCase.ENGLISH).commands());
     }
 
     /// Runs a line that needs no quoting.

@@ -7,6 +7,7 @@ import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.DefinitionChange;
@@ -15,7 +16,6 @@ import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.VolumeRequest;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -156,18 +156,19 @@ class LxdRightsTest {
                         ON_BLUE + "image_manager",
                         "can_create_image_aliases in the project blue"),
                 arguments(
-                        ResourceRequest.deletion(new NetworkAcl.Id("blue", "acl")),
+                        Requests.plannable(Requests.deletion(new NetworkAcl.Id("blue", "acl"))),
                         ON_BLUE + "can_delete_network_acls",
                         ON_BLUE + "network_manager",
                         "can_delete on acl"),
                 arguments(
-                        ResourceRequest.deletion(
-                                new ForwardKind.Id("blue", "br0", "192.0.2.1", "")),
+                        Requests.plannable(
+                                Requests.deletion(
+                                        new ForwardKind.Id("blue", "br0", "192.0.2.1", ""))),
                         ON_BLUE + "can_edit_networks",
                         ON_BLUE + "can_delete_networks",
                         "can_edit on br0"),
                 arguments(
-                        ResourceRequest.deletion(new Entity.Project("blue")),
+                        Requests.plannable(Requests.deletion(new Entity.Project("blue"))),
                         ON_BLUE + "can_delete",
                         ON_BLUE + "operator",
                         "can_delete on blue"),

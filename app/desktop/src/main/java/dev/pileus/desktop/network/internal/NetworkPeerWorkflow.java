@@ -3,8 +3,8 @@ package dev.pileus.desktop.network.internal;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.network.NetworkPeerKind;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.state.OvnStates;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ final class NetworkPeerWorkflow
     NetworkPeerWorkflow(
             Tasks tasks,
             Start<NetworkPeerKind.Id, NetworkPeerKind.Update> start,
-            Consumer<Plannable> finished) {
+            Consumer<Request> finished) {
         super(tasks, start, finished);
         present = start.content();
 

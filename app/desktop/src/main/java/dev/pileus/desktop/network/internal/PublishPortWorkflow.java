@@ -10,7 +10,7 @@ import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
-import dev.pileus.model.request.Plannable;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -30,7 +30,7 @@ final class PublishPortWorkflow extends FormWorkflow {
 
     private final ClusterContext context;
     private final NetworkSurvey survey;
-    private final Consumer<Plannable> finished;
+    private final Consumer<Request> finished;
     private final TreeMap<String, AddressBook.Holding> targets = new TreeMap<>();
     private final StringProperty target = new SimpleStringProperty("");
     private final StringProperty port = new SimpleStringProperty("");
@@ -38,8 +38,7 @@ final class PublishPortWorkflow extends FormWorkflow {
     private final StringProperty listenAddress = new SimpleStringProperty("");
     private final StringProperty listenPort = new SimpleStringProperty("");
 
-    PublishPortWorkflow(
-            ClusterContext context, NetworkSurvey survey, Consumer<Plannable> finished) {
+    PublishPortWorkflow(ClusterContext context, NetworkSurvey survey, Consumer<Request> finished) {
         super(
                 context.tasks(),
                 Phrase.of("networks.title.publish", survey.network().name()),

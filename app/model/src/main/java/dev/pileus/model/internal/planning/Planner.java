@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.planning;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -41,21 +40,9 @@ public final class Planner {
     /// Computes the plan to show and run, without asking a server: the request's own draft, or a
     /// [RefusedPlan].
     public static PlannedChange plan(Request request, Facts facts) {
-        return guarded(request.draft(facts), request.touches(facts), facts.image());
-    }
-
-    /// Computes an undo or another follow-up, under the guards of the change that offers it.
-    ///
-    /// @param footprint of that change, from before it ran
-    public static PlannedChange plan(FollowUp followUp, Footprint footprint, ClusterImage image) {
-        return guarded(
-                followUp.change().apply(image),
-                followUp.isUndo() ? footprint.reversed() : footprint,
-                image);
-    }
-
-    private static PlannedChange guarded(
-            PlannedChange draft, Footprint footprint, ClusterImage image) {
+        var draft = request.draft(facts);
+        var footprint = request.touches(facts);
+        var image = facts.image();
         return missingRights(footprint, image)
                 .findFirst()
                 .<PlannedChange>map(why -> new RefusedPlan(draft, why, true))

@@ -7,10 +7,10 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.FieldEdit;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -108,7 +108,7 @@ class ConfigFormTest {
     }
 
     private List<String> cautions(FormDraft draft) {
-        return FieldEdit.of(form(draft)).plan(image, PlanningContext.of("")).cautions().stream()
+        return Planner.plan(FieldEdit.of(form(draft)), Facts.of(image, "")).cautions().stream()
                 .map(one -> ENGLISH.text(one.headline()))
                 .toList();
     }

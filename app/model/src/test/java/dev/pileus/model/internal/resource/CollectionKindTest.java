@@ -14,14 +14,16 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.history.EventNames;
+import dev.pileus.model.internal.edits.ResourceRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.state.ApiObservers;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.internal.ResourceRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -34,12 +36,11 @@ import org.junit.jupiter.api.Test;
 
 class CollectionKindTest {
     private static final SampleKind KIND = new SampleKind();
-    private static final PlanningContext CONTEXT = PlanningContext.of("");
     private static final ConfigUpdate NEW = new ConfigUpdate("new", Map.of());
     private static final String OLD = "{\"name\":\"web\",\"description\":\"old\",\"used_by\":[]}";
-    private static final Plannable CREATE = new ResourceRequest.Create(WEB, NEW);
-    private static final Plannable EDIT = new ResourceRequest.Edit(WEB, NEW, "");
-    private static final Plannable DELETE = ResourceRequest.deletion(WEB);
+    private static final Request CREATE = new ResourceRequest.Create(WEB, NEW);
+    private static final Request EDIT = new ResourceRequest.Edit(WEB, NEW, "");
+    private static final Request DELETE = Requests.deletion(WEB);
 
     private final ClusterImage unlisted =
             Scene.of(Software.INCUS_NEWEST, "m1").extension("sample").image();
@@ -67,7 +68,7 @@ class CollectionKindTest {
         var failed = observe(observe(unlisted));
         assertThat(KIND.find(WEB, failed)).isPresent();
         assertThat(KIND.doubt(failed)).containsInstanceOf(Doubt.Unread.class);
-        assertThat(DELETE.plan(failed, CONTEXT).obstacles()).hasSize(1);
+        assertThat(Planner.plan(DELETE, Facts.of(failed, "")).obstacles()).hasSize(1);
         var emptied = observe(failed);
         assertThat(KIND.in(emptied)).isEmpty();
         assertThat(KIND.doubt(emptied)).isEmpty();
@@ -78,14 +79,18 @@ class CollectionKindTest {
         var image = observe(Scene.of(Software.INCUS_NEWEST, "m1").image());
         assertThat(script.requests()).noneMatch(request -> request.contains(LIST));
         assertThat(KIND.doubt(image)).isEmpty();
-        assertThat(CREATE.plan(image, CONTEXT).obstacles()).hasSize(1);
+        assertThat(Planner.plan(CREATE, Facts.of(image, "")).obstacles()).hasSize(1);
     }
 
     @Test
     void refusesATakenNameAUsedResourceAndAnotherKind() {
-        assertThat(CREATE.plan(listed, CONTEXT).obstacles()).hasSize(1);
+        assertThat(Planner.plan(CREATE, Facts.of(listed, "")).obstacles()).hasSize(1);
         assertThat(
-                        DELETE.plan(SampleKind.listed(unlisted, "", "/1.0/instances/a"), CONTEXT)
+                        Planner.plan(
+                                        DELETE,
+                                        Facts.of(
+                                                SampleKind.listed(unlisted, "", "/1.0/instances/a"),
+                                                ""))
                                 .obstacles())
                 .hasSize(1);
         assertThatThrownBy(() -> new ResourceRequest.Delete(List.of(new Entity.Project("web"))))
@@ -97,7 +102,7 @@ class CollectionKindTest {
     @Test
     void creationAndDeletionUndoEachOther() {
         script.answers(LIST, "{}").answers(LIST + "/web", "{}");
-        undo(undo(run(CREATE.plan(unlisted, CONTEXT)), listed), unlisted);
+        undo(undo(run(Planner.plan(CREATE, Facts.of(unlisted, ""))), listed), unlisted);
         assertThat(script.requests())
                 .satisfiesExactly(
                         one ->
@@ -110,7 +115,7 @@ class CollectionKindTest {
     @Test
     void undoesAnEdit() {
         script.answers(LIST + "/web", OLD).answers(LIST + "/web", OLD.replace("old", "new"));
-        undo(run(EDIT.plan(listed, CONTEXT)), SampleKind.listed(unlisted, "new"));
+        undo(run(Planner.plan(EDIT, Facts.of(listed, ""))), SampleKind.listed(unlisted, "new"));
         assertThat(script.requests())
                 .filteredOn(one -> one.startsWith("PUT"))
                 .satisfiesExactly(
@@ -121,7 +126,7 @@ class CollectionKindTest {
     @Test
     void overwritesNoConcurrentEdit() {
         script.answers(LIST + "/web", OLD.replace("old", "theirs"));
-        assertThat(run(EDIT.plan(listed, CONTEXT)).isDone()).isFalse();
+        assertThat(run(Planner.plan(EDIT, Facts.of(listed, ""))).isDone()).isFalse();
         assertThat(script.requests()).isNotEmpty().allMatch(one -> one.startsWith("GET"));
     }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.request.internal;
+package dev.pileus.model.internal.forms;
 
 import dev.pileus.model.internal.edits.SecretSettings;
 import dev.pileus.model.internal.resource.FieldChange;

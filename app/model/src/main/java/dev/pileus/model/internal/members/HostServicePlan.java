@@ -1,4 +1,4 @@
-package dev.pileus.model.request;
+package dev.pileus.model.internal.members;
 
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 ///
 /// @param warnings shown before the plan runs, and again once it has
 /// @param outage the statement to confirm if the plan itself cuts networks off
-record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage)
+public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage)
         implements PlannedChange {
-    static PlannedChange evacuation(PlannedChange draft, ClusterImage image, String member) {
+    public static PlannedChange evacuation(PlannedChange draft, ClusterImage image, String member) {
         var answers = HostServices.objections(image, List.of(member));
         return of(
                 draft,
@@ -37,7 +37,7 @@ record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phra
     }
 
     /// A service's yes is about a reboot, so a removal also warns of those that have said yes.
-    static PlannedChange removal(PlannedChange draft, ClusterImage image, String member) {
+    public static PlannedChange removal(PlannedChange draft, ClusterImage image, String member) {
         var answers = HostServices.without(image, List.of(member));
         answers.entrySet()
                 .removeIf(one ->

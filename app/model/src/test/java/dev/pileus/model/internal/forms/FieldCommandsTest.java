@@ -1,4 +1,4 @@
-package dev.pileus.model.request.internal;
+package dev.pileus.model.internal.forms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,26 +1,35 @@
-package dev.pileus.model.request.internal;
+package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.members.HostServicePlan;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
-import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
 
-/// Plans requests for the review by a user. The edit of a profile, network or pool that instances
-/// use becomes a [SharedEdit], which needs consent; programs get the plain write from
-/// [Plannable#plan].
-public final class ReviewedPlans {
-    private ReviewedPlans() {}
+/// Adds to a released request's draft what its released plan class cannot show.
+final class Drafts {
+    private Drafts() {}
 
-    public static PlannedChange of(Plannable request, ClusterImage image, PlanningContext context) {
-        var plain = request.plan(image, context);
-        return request instanceof ConfigChange change && plain.obstacles().isEmpty()
-                ? shared(change, image).map(PlannedChange.class::cast).orElse(plain)
-                : plain;
+    static PlannedChange of(
+            ChangeRequest request,
+            boolean isReviewed,
+            ClusterImage image,
+            PlanningContext context) {
+        var draft = request.draft(image, context);
+        return switch (request) {
+            case MemberRequest.Evacuate(var member, _) ->
+                    HostServicePlan.evacuation(draft, image, member);
+            case MemberRequest.Remove(var member) -> HostServicePlan.removal(draft, image, member);
+            case ConfigChange change when isReviewed && draft.obstacles().isEmpty() ->
+                    shared(change, image).map(PlannedChange.class::cast).orElse(draft);
+            default -> draft;
+        };
     }
 
     private static Optional<SharedEdit> shared(ConfigChange change, ClusterImage image) {
@@ -33,7 +42,8 @@ public final class ReviewedPlans {
                     SharedEdit.of(ResourceKinds.POOL, subject, update, etag, image);
             case ConfigChange.OfInstance(var subject, var update, var etag) ->
                     SharedEdit.of(new EditableInstance(), subject, update, etag, image);
-            default -> Optional.empty();
+            case ConfigChange.OfImage _, ConfigChange.OfMember _, ConfigChange.OfProject _ ->
+                    Optional.empty();
         };
     }
 }

@@ -1,32 +1,30 @@
-package dev.pileus.model.request.internal;
+package dev.pileus.model.internal.edits;
 
 import dev.pileus.model.internal.definitions.ResourceCreation;
 import dev.pileus.model.internal.definitions.ResourceDeletion;
-import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 
 /// A change of resources of a [CollectionKind]. The constructors refuse any other subject, and
 /// content that is not the kind's writable part.
-public sealed interface ResourceRequest extends InternalRequest {
-    /// Returns the request that deletes a selection of any registered kind.
-    static Plannable deletion(Subject selection) {
-        return selection instanceof Entity entity
-                ? new DefinitionChange.Delete(entity.all())
-                : new Delete(List.copyOf(selection.all()));
+public sealed interface ResourceRequest extends Request {
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
     }
 
     @Override
-    default boolean needsAdministrator() {
-        return subject().all().stream().anyMatch(ResourceKinds::isClusterWide);
+    default boolean plansRemainder() {
+        return false;
     }
 
     record Create(Subject subject, Record content) implements ResourceRequest {
@@ -35,8 +33,13 @@ public sealed interface ResourceRequest extends InternalRequest {
         }
 
         @Override
-        public ResourceCreation draft(ClusterImage image, PlanningContext context) {
-            return ResourceCreation.of(subject, content, image, commands(image, context));
+        public Footprint touches(Facts facts) {
+            return Footprint.of(Right.CREATE, subject);
+        }
+
+        @Override
+        public ResourceCreation draft(Facts facts) {
+            return ResourceCreation.of(subject, content, facts.image(), commands(facts));
         }
     }
 
@@ -49,8 +52,13 @@ public sealed interface ResourceRequest extends InternalRequest {
         }
 
         @Override
-        public SharedEdit draft(ClusterImage image, PlanningContext context) {
-            return edit(ResourceKinds.collectionOf(subject), image);
+        public Footprint touches(Facts facts) {
+            return Footprint.of(Right.EDIT, subject);
+        }
+
+        @Override
+        public SharedEdit draft(Facts facts) {
+            return edit(ResourceKinds.collectionOf(subject), facts.image());
         }
 
         private <S extends Subject, U extends Record> SharedEdit edit(
@@ -78,8 +86,13 @@ public sealed interface ResourceRequest extends InternalRequest {
         }
 
         @Override
-        public ResourceDeletion draft(ClusterImage image, PlanningContext context) {
-            return ResourceDeletion.of(subjects, image, commands(image, context));
+        public Footprint touches(Facts facts) {
+            return Footprint.of(Right.DELETE, subject());
+        }
+
+        @Override
+        public ResourceDeletion draft(Facts facts) {
+            return ResourceDeletion.of(subjects, facts.image(), commands(facts));
         }
 
         @Override
@@ -94,7 +107,7 @@ public sealed interface ResourceRequest extends InternalRequest {
         }
     }
 
-    private static StockCommands commands(ClusterImage image, PlanningContext context) {
-        return new StockCommands(image.server().product(), context.remote());
+    private static StockCommands commands(Facts facts) {
+        return new StockCommands(facts.image().server().product(), facts.remote());
     }
 }

@@ -1,16 +1,16 @@
-package dev.pileus.model.request.internal;
+package dev.pileus.model.internal.forms;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.edits.SharedEdit;
-import dev.pileus.model.internal.forms.ConfigForm;
-import dev.pileus.model.internal.forms.FormTarget;
-import dev.pileus.model.internal.forms.KeyEffect;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.KindReview;
-import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -24,7 +24,7 @@ import java.util.List;
 ///
 /// @param afterRestart the changed keys that a running instance gets only when it restarts
 public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> afterRestart)
-        implements InternalRequest {
+        implements Request {
     public FieldEdit {
         changes = List.copyOf(changes);
         afterRestart = List.copyOf(afterRestart);
@@ -44,12 +44,24 @@ public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> 
     }
 
     @Override
-    public boolean needsAdministrator() {
-        return ResourceKinds.isClusterWide(subject);
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of();
     }
 
     @Override
-    public SharedEdit draft(ClusterImage image, PlanningContext context) {
+    public boolean plansRemainder() {
+        return false;
+    }
+
+    @Override
+    public Footprint touches(Facts facts) {
+        return Footprint.of(Right.EDIT, subject)
+                .on(changes.stream().map(change -> change.field().member()).toList());
+    }
+
+    @Override
+    public SharedEdit draft(Facts facts) {
+        var image = facts.image();
         var target = FormTarget.of(subject).orElseThrow();
         var running = target.configured(image).stream().filter(Instance::isUp).toList();
         var cautions = new ArrayList<Remark>();
@@ -65,7 +77,7 @@ public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> 
         if (!refused.isEmpty() && running.stream().anyMatch(Instance::isVirtualMachine)) {
             cautions.add(caution("forms.plan.stop", refused));
         }
-        var commands = new StockCommands(image.server().product(), context.remote());
+        var commands = new StockCommands(image.server().product(), facts.remote());
         return SharedEdit.of(target.write(changes), image)
                 .withCommands(new FieldCommands(commands, subject).of(changes))
                 .with(new KindReview(List.of(), cautions, List.of()));

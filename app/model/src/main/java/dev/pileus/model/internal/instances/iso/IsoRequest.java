@@ -1,0 +1,61 @@
+package dev.pileus.model.internal.instances.iso;
+
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import java.nio.file.Path;
+import java.util.List;
+
+/// A request about the installation media of virtual machines.
+public sealed interface IsoRequest extends Request {
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
+    /// Uploads a file of this computer as a volume.
+    record Upload(Entity.Volume subject, Path file) implements IsoRequest {
+        @Override
+        public Footprint touches(Facts facts) {
+            return Footprint.of(Right.CREATE, subject).on(subject.location());
+        }
+
+        @Override
+        public IsoUploadPlan draft(Facts facts) {
+            return IsoUploadPlan.of(subject, file, facts.image(), commands(facts));
+        }
+    }
+
+    /// Removes the device that holds an ISO.
+    record Eject(InstanceKey instance, String device) implements IsoRequest {
+        @Override
+        public Entity subject() {
+            return new Entity.Instance(instance.project(), instance.name());
+        }
+
+        @Override
+        public Footprint touches(Facts facts) {
+            return Footprint.of(Right.EDIT, subject());
+        }
+
+        @Override
+        public IsoEjectPlan draft(Facts facts) {
+            return IsoEjectPlan.of(instance, device, facts.image(), commands(facts));
+        }
+    }
+
+    private static StockCommands commands(Facts facts) {
+        return new StockCommands(facts.image().server().product(), facts.remote());
+    }
+}

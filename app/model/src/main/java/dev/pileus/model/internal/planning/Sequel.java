@@ -1,0 +1,41 @@
+package dev.pileus.model.internal.planning;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+import java.util.function.Function;
+
+/// What comes after a change that has run: its undo, another follow-up, or a retry. It inherits the
+/// footprint that the change had before it ran, and so passes the same guards. No plan file holds
+/// it.
+public record Sequel(
+        Subject subject,
+        Footprint footprint,
+        Function<ClusterImage, ? extends PlannedChange> change)
+        implements Request {
+    public static Sequel of(Subject subject, Footprint footprint, FollowUp next) {
+        return new Sequel(subject, next.isUndo() ? footprint.reversed() : footprint, next.change());
+    }
+
+    @Override
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    public Footprint touches(Facts facts) {
+        return footprint;
+    }
+
+    @Override
+    public PlannedChange draft(Facts facts) {
+        return change.apply(facts.image());
+    }
+
+    @Override
+    public boolean plansRemainder() {
+        return false;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.pileus.model.internal.wiring;
+
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Converts between the released [PlanningContext] and the planner's [Facts].
+public final class Contexts {
+    private static final Need<PlanningContext> BASE = new Needs.Connections();
+
+    private Contexts() {}
+
+    /// Implements `PlanInputs.contextFor`; blocks.
+    public static PlanningContext read(Plannable request, Sources sources, ClusterImage image) {
+        var known = Facts.of(image, sources.remote()).with(BASE, BASE.read(sources, image));
+        return of(Planner.read(Requests.of(request), sources, known));
+    }
+
+    public static Facts facts(ClusterImage image, PlanningContext context) {
+        var values =
+                context.certificateListener() instanceof Carrier carrier
+                        ? carrier.values()
+                        : Map.<Need<?>, Object>of();
+        return new Facts(image, context.remote(), values).with(BASE, context);
+    }
+
+    public static PlanningContext of(Facts facts) {
+        var context = facts.find(BASE).orElseGet(() -> PlanningContext.of(facts.remote()));
+        var others = new HashMap<Need<?>, Object>();
+        for (var entry : facts.values().entrySet()) {
+            if (entry.getKey() instanceof Needs.Part part) {
+                context = facts.get(part).apply(context);
+            } else if (!entry.getKey().equals(BASE)) {
+                others.put(entry.getKey(), entry.getValue());
+            }
+        }
+        return others.isEmpty()
+                ? context
+                : context.withCertificateListener(
+                        new Carrier(context.certificateListener(), others));
+    }
+
+    /// Holds the values for which the released record has no component, and cannot gain one.
+    private record Carrier(Consumer<String> listener, Map<Need<?>, Object> values)
+            implements Consumer<String> {
+        @Override
+        public void accept(String certificate) {
+            listener.accept(certificate);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.pileus.model.internal.wiring;
+
+import dev.pileus.api.StoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.members.CephRemovalPlan;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.GroupRequest;
+import dev.pileus.model.request.ImageChange;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.ScheduleRequest;
+import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.request.WarningRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.PemCertificates;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Declares what the released requests need read into their [PlanningContext].
+final class Needs {
+    private static final Logger LOG = LoggerFactory.getLogger(Needs.class);
+
+    private Needs() {}
+
+    static List<Need<?>> of(ChangeRequest request, ClusterImage image) {
+        return switch (request) {
+            case VolumeRequest.Create _ -> List.of();
+            case VolumeRequest _, ScheduleRequest _ -> volumes(request.subject());
+            // Without a quorum, asking would only hang.
+            case MemberRequest.Remove(var member) when Quorum.of(image).holds() ->
+                    List.of(new CephCheck(member), new AllVolumes());
+            case ImageChange.Copy _, ClusterRequest.Form _ -> List.of(new Connections());
+            case AccessRequest _,
+                    ArchiveRequest _,
+                    ClusterRequest _,
+                    ConfigChange _,
+                    DefinitionChange _,
+                    GroupRequest _,
+                    ImageChange _,
+                    InstanceRequest _,
+                    MemberRequest _,
+                    SettingsRequest _,
+                    WarningRequest _ ->
+                    List.of();
+        };
+    }
+
+    private static List<Need<?>> volumes(Entity subject) {
+        var pools =
+                subject.all().stream()
+                        .filter(Entity.Volume.class::isInstance)
+                        .map(one -> ((Entity.Volume) one).pool())
+                        .collect(Collectors.toSet());
+        return pools.isEmpty() ? List.of() : List.of(new Volumes(pools));
+    }
+
+    /// A need whose value fills one component of the context.
+    interface Part extends Need<UnaryOperator<PlanningContext>> {}
+
+    /// The custom volumes of those of the pools that exist.
+    private record Volumes(Set<String> pools) implements Part {
+        @Override
+        public UnaryOperator<PlanningContext> read(Sources sources, ClusterImage image) {
+            var api = sources.connection().api();
+            var volumes =
+                    api.storagePools().list().stream()
+                            .map(StoragePool::name)
+                            .filter(pools::contains)
+                            .collect(
+                                    Collectors.toMap(
+                                            pool -> pool, new PoolVolumes(api, image)::custom));
+            return context -> context.withVolumes(volumes);
+        }
+    }
+
+    /// All custom volumes and buckets, if they can be listed; otherwise the plan warns.
+    private record AllVolumes() implements Part {
+        @Override
+        public UnaryOperator<PlanningContext> read(Sources sources, ClusterImage image) {
+            try {
+                var volumes = new PoolVolumes(sources.connection().api(), image).byPool();
+                return context -> context.withVolumes(volumes);
+            } catch (ClientException unknown) {
+                LOG.warn("The volumes are not known, of which the plan warns", unknown);
+                return UnaryOperator.identity();
+            }
+        }
+    }
+
+    private record CephCheck(String member) implements Part {
+        @Override
+        public UnaryOperator<PlanningContext> read(Sources sources, ClusterImage image) {
+            var open = sources.connection();
+            var answer = CephRemovalPlan.ask(open.api(), open.cephServices(), image, member);
+            return context -> context.withCeph(answer);
+        }
+    }
+
+    /// The context to which the parts are added. It has the saved connections, as sources of
+    /// images, and pins in them the certificate of a newly formed cluster.
+    record Connections() implements Need<PlanningContext> {
+        @Override
+        public PlanningContext read(Sources sources, ClusterImage image) {
+            return PlanningContext.of(sources.remote())
+                    .withImageSources(sources.book().connections(), sources.connector())
+                    .withCertificateListener(now -> expect(sources, image, now));
+        }
+
+        private static void expect(Sources sources, ClusterImage before, String pem) {
+            var old = before.server().environment().certificateFingerprint();
+            try {
+                var chain = PemCertificates.parse(pem);
+                sources.connection().expect(Set.of(Fingerprint.of(chain.getFirst())));
+                sources.book().expect(Fingerprint.parse(old), chain, sources.connection());
+            } catch (CertificateException strange) {
+                throw new IllegalStateException("The server presents no certificate", strange);
+            } catch (IOException unsaved) {
+                LOG.warn("The next connection will ask about the cluster certificate", unsaved);
+            }
+        }
+    }
+}

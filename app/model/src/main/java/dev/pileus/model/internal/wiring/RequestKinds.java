@@ -1,0 +1,22 @@
+package dev.pileus.model.internal.wiring;
+
+import dev.pileus.model.internal.edits.ResourceRequest;
+import dev.pileus.model.internal.forms.FieldEdit;
+import dev.pileus.model.internal.instances.copies.CopyRequest;
+import dev.pileus.model.internal.instances.iso.IsoRequest;
+import dev.pileus.model.internal.planning.Request;
+import java.util.List;
+
+/// The requests that plan files hold in format 2. The released `ChangeRequest` lists its own.
+public final class RequestKinds {
+    /// One record, or one sealed interface of records, per feature. Their names and those of their
+    /// components are the names in the file.
+    public static final List<Class<? extends Request>> ALL =
+            List.of(
+                    CopyRequest.class, // instances
+                    IsoRequest.class, // installation media
+                    FieldEdit.class, // forms
+                    ResourceRequest.class); // every ResourceKind
+
+    private RequestKinds() {}
+}

@@ -1,0 +1,117 @@
+package dev.pileus.model.internal.wiring;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.edits.ResourceRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+
+/// Converts between the released [Plannable] and the planner's [Request].
+public final class Requests {
+    private Requests() {}
+
+    /// Returns a request as a user reviews it. Unlike the plain write that programs get from
+    /// [Plannable#plan], the edit of something that instances use then shows them, and needs
+    /// consent.
+    public static Request of(Plannable request) {
+        return request instanceof View(var inner) ? inner : new Released(request, true);
+    }
+
+    /// Implements [Plannable#plan].
+    public static PlannedChange plan(
+            Plannable request, ClusterImage image, PlanningContext context) {
+        return Planner.plan(
+                request instanceof View(var inner) ? inner : new Released(request, false),
+                Contexts.facts(image, context));
+    }
+
+    /// Computes the plan of [#of].
+    public static PlannedChange reviewed(
+            Plannable request, ClusterImage image, PlanningContext context) {
+        return Planner.plan(of(request), Contexts.facts(image, context));
+    }
+
+    /// Returns a request in the form that released signatures take.
+    public static Plannable plannable(Request request) {
+        return request instanceof Released(var inner, _) ? inner : new View(request);
+    }
+
+    /// Returns whether a plan file can hold the request.
+    public static boolean isRegistered(Request request) {
+        return plannable(request) instanceof ChangeRequest
+                || RequestKinds.ALL.stream().anyMatch(kind -> kind.isInstance(request));
+    }
+
+    /// Returns the request that deletes a selection of any registered kind of resource.
+    public static Request deletion(Subject selection) {
+        return selection instanceof Entity entity
+                ? of(new DefinitionChange.Delete(entity.all()))
+                : new ResourceRequest.Delete(List.copyOf(selection.all()));
+    }
+
+    /// A request that is not released, as callers get it from a plan file.
+    public record View(Request request) implements Plannable {
+        @Override
+        public Subject subject() {
+            return request.subject();
+        }
+
+        @Override
+        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+            return request.draft(Contexts.facts(image, context));
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return request.plansRemainder();
+        }
+    }
+
+    private record Released(Plannable request, boolean isReviewed) implements Request {
+        @Override
+        public Subject subject() {
+            return request.subject();
+        }
+
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            return request instanceof ChangeRequest known ? Needs.of(known, image) : List.of();
+        }
+
+        @Override
+        public Footprint touches(Facts facts) {
+            return isOwnPlan() ? Footprint.NONE : Footprints.of(request, facts.image());
+        }
+
+        @Override
+        public PlannedChange draft(Facts facts) {
+            var context = Contexts.of(facts);
+            if (request instanceof ChangeRequest known) {
+                return Drafts.of(known, isReviewed, facts.image(), context);
+            }
+            return isOwnPlan()
+                    ? request.plan(facts.image(), context)
+                    : request.draft(facts.image(), context);
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return request.plansRemainder();
+        }
+
+        /// Returns whether the guards are left to a caller's own `plan`, which may be overridden.
+        private boolean isOwnPlan() {
+            return isReviewed && !(request instanceof ChangeRequest);
+        }
+    }
+}
