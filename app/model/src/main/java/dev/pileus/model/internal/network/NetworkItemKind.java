@@ -154,7 +154,8 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
                         .orElse(network.project());
     }
 
-    private List<NetworkItem> entries(ServerApi server, Network network, String project) {
+    /// Lists the items of one network; blocks.
+    default List<NetworkItem> entries(ServerApi server, Network network, String project) {
         try {
             return server
                     .collections()

@@ -172,7 +172,7 @@ public record NetworkSurvey(
                 .value();
     }
 
-    private static <K, V> Map<K, V> readEach(Stream<K> keys, Function<K, V> read) {
+    static <K, V> Map<K, V> readEach(Stream<K> keys, Function<K, V> read) {
         return keys.gather(
                         Gatherers.mapConcurrent(
                                 NetworkItemKind.AT_ONCE,
@@ -181,7 +181,7 @@ public record NetworkSurvey(
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static <T> Optional<T> attempt(Supplier<T> read) {
+    static <T> Optional<T> attempt(Supplier<T> read) {
         try {
             return Optional.of(read.get());
         } catch (ClientException failure) {
