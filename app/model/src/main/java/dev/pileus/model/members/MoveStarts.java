@@ -7,13 +7,14 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 
-/// Finds the instances that a move cannot copy to their target, or start there.
+/// Finds the instances that a move cannot copy to their target or start there, and what stops
+/// working although they arrive.
 final class MoveStarts {
     private MoveStarts() {}
 
     /// Omits the devices of which the target shows nothing, since [TiedMoves] names them.
     static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
-        var starts = new StartForecast(image);
+        var starts = StartForecast.ofMoves(image);
         for (var move : moves) {
             var mode =
                     switch (move.manner()) {

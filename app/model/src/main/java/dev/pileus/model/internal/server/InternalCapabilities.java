@@ -11,6 +11,12 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    /// Returns whether a bridged NIC is refused for the addresses or the DNS name of a stopped
+    /// instance too; otherwise only the addresses of running ones count.
+    public boolean reservesNicAddresses() {
+        return server.product() != Product.PILEUS;
+    }
+
     /// Returns whether an import unpacks a container before it applies the root disk's size.
     public boolean importsIntoDefaultSize() {
         return server.product() == Product.LXD;

@@ -75,6 +75,11 @@ record Arrival(Instance instance, String target, ArrivalMode mode, List<Device> 
             return type().equals("nic") && !get("nictype").equals("physical") ? get("parent") : "";
         }
 
+        /// Returns whether it is a proxy that listens on the host rather than in the instance.
+        boolean listensOnHost() {
+            return type().equals("proxy") && (get("bind").isEmpty() || get("bind").equals("host"));
+        }
+
         boolean isRoot() {
             return type().equals("disk") && get("path").equals("/");
         }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the volumes of local pools that an instance needs and its target lacks. A volume of the
-/// same name on the target satisfies the server.
+/// same name on the target satisfies the server, but holds other data.
 final class AttachedVolumeCheck implements StartCheck {
     private static final String CUSTOM = "/volumes/custom/";
 
@@ -41,22 +41,26 @@ final class AttachedVolumeCheck implements StartCheck {
     @Override
     public Stream<Cause> check(Arrival arrival) {
         return arrival.devices("disk")
-                .filter(disk -> arrival.moves() && !disk.migrates() && isMissing(arrival, disk))
-                .map(disk ->
-                        Cause.certain("plan.start.volume", disk.get("pool") + "/" + volume(disk)))
-                .map(cause -> coversCopy() ? cause.duringCopy() : cause);
+                .filter(disk -> arrival.moves() && !disk.migrates())
+                .flatMap(disk -> check(arrival, disk).stream());
     }
 
-    private boolean isMissing(Arrival arrival, Device disk) {
+    private Optional<Cause> check(Arrival arrival, Device disk) {
+        var name = disk.get("pool") + "/" + volume(disk);
+        var missing = Cause.certain("plan.start.volume", name);
         var project =
                 image.definitions().home(arrival.instance().project(), "features.storage.volumes");
         return image.definitions()
                 .pool(disk.get("pool"))
                 .filter(pool -> !image.capabilities().isShared(pool))
-                .filter(pool ->
-                        !volumes(pool)
-                                .contains(new LocalVolume(project, volume(disk), arrival.target())))
-                .isPresent();
+                .flatMap(pool ->
+                        volumes(pool)
+                                        .contains(
+                                                new LocalVolume(
+                                                        project, volume(disk), arrival.target()))
+                                ? Optional.of(Cause.certain("plan.outage.volume", name).inService())
+                                        .filter(_ -> !arrival.isHome())
+                                : Optional.of(coversCopy() ? missing.duringCopy() : missing));
     }
 
     private Set<LocalVolume> volumes(StoragePool pool) {

@@ -1,35 +1,46 @@
 package dev.pileus.model.internal.forecast.start;
 
-import dev.pileus.model.internal.forecast.start.Arrival.Device;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
-import java.util.Set;
+import dev.pileus.model.internal.ties.DeviceTie;
+import dev.pileus.model.store.ClusterImage;
 import java.util.stream.Stream;
 
 /// Finds the host paths, addresses and hardware that an instance needs on its target. They count as
 /// present if the instance has come from there, or if another one runs there with them.
-record HostDeviceCheck(HostUsage usage) implements StartCheck {
+record HostDeviceCheck(ClusterImage image, HostUsage usage) implements StartCheck {
     static final String UNSEEN = "plan.start.hostDevice";
-    private static final Set<String> PORTABLE = Set.of("none", "tpm", "nic", "proxy", "disk");
 
     @Override
     public boolean concerns(Arrival arrival) {
-        return arrival.devices().anyMatch(HostDeviceCheck::needsHost);
+        return needs(arrival).findAny().isPresent();
     }
 
     @Override
     public Stream<Cause> check(Arrival arrival) {
-        return arrival.devices()
-                .filter(device -> !arrival.isHome() && needsHost(device))
-                .filter(device -> !usage.includes(arrival.target(), device.hostResource()))
-                .map(device ->
-                        Cause.possible(
-                                UNSEEN,
-                                device.hostResource().isEmpty()
-                                        ? device.name()
-                                        : device.hostResource()));
+        return needs(arrival)
+                .filter(one -> !arrival.isHome())
+                .filter(one -> !usage.includes(arrival.target(), one.device().hostResource()))
+                .map(HostDeviceCheck::cause);
     }
 
-    private static boolean needsHost(Device device) {
-        return !PORTABLE.contains(device.type()) || !device.hostResource().isEmpty();
+    private static Cause cause(Attachment attached) {
+        var device = attached.device();
+        if (DeviceTie.of(attached.type()).isEmpty()) {
+            return Cause.possible(
+                    "plan.start.unknownDevice", Cause.subject(device.name(), attached.type()));
+        }
+        return Cause.possible(
+                UNSEEN, device.hostResource().isEmpty() ? device.name() : device.hostResource());
+    }
+
+    private Stream<Attachment> needs(Arrival arrival) {
+        return arrival.devices()
+                .map(device -> Attachment.of(image, arrival.instance(), device))
+                .filter(one -> !one.isUnresolved())
+                .filter(one ->
+                        DeviceTie.of(one.type()).isEmpty()
+                                || one.is(DeviceTie.SHARED_HARDWARE)
+                                || one.is(DeviceTie.WHOLE_HARDWARE)
+                                || !one.device().hostResource().isEmpty());
     }
 }

@@ -6,7 +6,8 @@ import dev.pileus.model.store.ClusterImage;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds what a target lacks for a virtual machine: QEMU, or CPU threads.
+/// Finds what a target lacks for a virtual machine: QEMU, or CPU threads. A container starts
+/// without the CPUs to which it is pinned.
 record HypervisorCheck(ClusterImage image) implements StartCheck {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
 
@@ -17,22 +18,24 @@ record HypervisorCheck(ClusterImage image) implements StartCheck {
 
     @Override
     public boolean concerns(Arrival arrival) {
-        return arrival.instance().isVirtualMachine();
+        return arrival.instance().isVirtualMachine()
+                || (arrival.runs() && arrival.instance().setting("limits.cpu").matches(".*[-,].*"));
     }
 
     @Override
     public Stream<Cause> check(Arrival arrival) {
-
-        if (Availability.lacksQemu(image, arrival.target())) {
+        boolean machine = arrival.instance().isVirtualMachine();
+        if (machine && Availability.lacksQemu(image, arrival.target())) {
             var cause = Cause.certain("plan.start.qemu", "");
             return Stream.of(arrival.moves() ? cause.duringCopy() : cause);
         }
         var limit = arrival.instance().setting("limits.cpu");
+        var tooFew = Cause.possible("plan.start.cpu", limit);
         int threads = image.processorsOf(arrival.target());
         return threads > 0
                         && threads < needed(limit)
                         && threads < image.processorsOf(arrival.instance().location())
-                ? Stream.of(Cause.possible("plan.start.cpu", limit))
+                ? Stream.of(machine ? tooFew : tooFew.inService())
                 : Stream.empty();
     }
 

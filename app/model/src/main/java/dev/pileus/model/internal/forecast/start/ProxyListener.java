@@ -31,12 +31,13 @@ public record ProxyListener(String text, String protocol, String host, List<Port
 
     /// Returns empty for a device that opens no such socket.
     static Optional<ProxyListener> of(Arrival.Device device) {
-        boolean onHost =
-                device.type().equals("proxy")
-                        && !Flags.isOn(device.get("nat"))
-                        && (device.get("bind").isEmpty() || device.get("bind").equals("host"));
+        return withNat(device).filter(_ -> !Flags.isOn(device.get("nat")));
+    }
+
+    /// Returns also the address for which a device has firewall rules instead of sockets.
+    static Optional<ProxyListener> withNat(Arrival.Device device) {
         return Optional.of(device.get("listen"))
-                .filter(_ -> onHost)
+                .filter(_ -> device.listensOnHost())
                 .map(ADDRESS::matcher)
                 .filter(Matcher::matches)
                 .map(parts ->
@@ -62,10 +63,9 @@ public record ProxyListener(String text, String protocol, String host, List<Port
         return !WILDCARDS.contains(host) && !host.startsWith("127.") && !host.equals("[::1]");
     }
 
-    /// Returns whether both cannot be open on one host. Compares only addresses of one IP version.
+    /// Returns whether both cannot be open on one host. A wildcard covers both IP versions.
     public boolean conflictsWith(ProxyListener other) {
         return protocol.equals(other.protocol)
-                && host.startsWith("[") == other.host.startsWith("[")
                 && (host.equals(other.host)
                         || WILDCARDS.contains(host)
                         || WILDCARDS.contains(other.host))

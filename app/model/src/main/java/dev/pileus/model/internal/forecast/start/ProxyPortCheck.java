@@ -1,54 +1,33 @@
 package dev.pileus.model.internal.forecast.start;
 
-import dev.pileus.api.Instance;
+import dev.pileus.api.Flags;
 import dev.pileus.model.internal.forecast.start.Arrival.Device;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the proxy devices whose listen address another instance holds on the target.
-final class ProxyPortCheck implements StartCheck {
-    private final Map<String, List<Instance>> residents;
-    private final Map<String, Set<ProxyListener>> taken = new HashMap<>();
-
-    ProxyPortCheck(Map<String, List<Instance>> residents) {
-        this.residents = residents;
-    }
-
+/// Finds the proxy devices whose listen address another instance holds on the target. With `nat`
+/// both start, and only one gets the traffic.
+record ProxyPortCheck(Residents residents) implements StartCheck {
     @Override
     public boolean concerns(Arrival arrival) {
-        return addresses(arrival.devices()).findAny().isPresent();
+        return arrival.devices("proxy").findAny().isPresent();
     }
 
     @Override
     public Stream<Cause> check(Arrival arrival) {
-        return addresses(arrival.devices())
-                .filter(address ->
-                        taken(arrival.target()).stream().anyMatch(address::conflictsWith))
-                .map(address -> Cause.certain("plan.start.port", address.text()));
+        return residents
+                .beside(arrival)
+                .filter(Residents.Resident::runs)
+                .flatMap(other -> Device.of(other.instance()))
+                .flatMap(taken -> arrival.devices("proxy").flatMap(own -> conflict(own, taken)));
     }
 
-    @Override
-    public void reserve(Arrival arrival) {
-        addresses(arrival.devices()).forEach(address -> taken(arrival.target()).add(address));
-    }
-
-    private Set<ProxyListener> taken(String member) {
-        return taken.computeIfAbsent(
-                member,
-                _ ->
-                        residents.getOrDefault(member, List.of()).stream()
-                                .filter(Instance::isUp)
-                                .flatMap(one -> addresses(Device.of(one)))
-                                .collect(Collectors.toCollection(HashSet::new)));
-    }
-
-    private static Stream<ProxyListener> addresses(Stream<Device> devices) {
-        return devices.flatMap(device -> ProxyListener.of(device).stream());
+    private static Stream<Cause> conflict(Device own, Device taken) {
+        boolean nat = Flags.isOn(own.get("nat")) || Flags.isOn(taken.get("nat"));
+        return ProxyListener.withNat(own)
+                .filter(one -> ProxyListener.withNat(taken).filter(one::conflictsWith).isPresent())
+                .map(one -> Cause.certain("plan.start.port", one.text()))
+                .map(cause -> nat ? cause.doubted().inService() : cause)
+                .stream();
     }
 }

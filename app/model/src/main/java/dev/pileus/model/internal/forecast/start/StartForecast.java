@@ -16,12 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Runs every [StartCheck] for a series of arrivals, each of which takes memory and room from the
 /// later ones. Not thread-safe.
 public final class StartForecast {
     private final ClusterImage image;
     private final List<StartCheck> checks;
+    private final Residents placed;
+    private final Neighbours neighbours;
     private final Map<String, Integer> counts = new HashMap<>();
     private final Map<Found, List<InstanceKey>> found = new LinkedHashMap<>();
 
@@ -45,12 +48,24 @@ public final class StartForecast {
         }
     }
 
+    /// Creates the forecast of an evacuation or a restore.
     public StartForecast(ClusterImage image) {
+        this(image, false);
+    }
+
+    /// Creates the forecast of moves, after which no restore brings a stopped instance back.
+    public static StartForecast ofMoves(ClusterImage image) {
+        return new StartForecast(image, true);
+    }
+
+    private StartForecast(ClusterImage image, boolean lasting) {
         this.image = image;
         var residents = image.instancesByMember();
         residents.forEach((member, instances) -> counts.put(member, instances.size()));
         var availability = new Availability.Lookup(image);
         var usage = new HostUsage(residents);
+        placed = new Residents(residents);
+        neighbours = new Neighbours(image);
         checks =
                 List.of(
                         new PoolStatusCheck(availability),
@@ -58,8 +73,12 @@ public final class StartForecast {
                         new AttachedVolumeCheck(image),
                         new RestoreBackupCheck(image),
                         new NetworkStatusCheck(image, availability, usage),
-                        new HostDeviceCheck(usage),
-                        new ProxyPortCheck(residents),
+                        new HostDeviceCheck(image, usage),
+                        new ProxyPortCheck(placed),
+                        new ExclusiveUseCheck(image, placed),
+                        new BridgeCheck(image, placed, lasting),
+                        new HostTrafficCheck(image),
+                        new IdmapCheck(placed),
                         new ArchitectureCheck(image),
                         new HypervisorCheck(image),
                         new StartSettingsCheck(image.capabilities()),
@@ -93,26 +112,36 @@ public final class StartForecast {
                             .orElse(Prospect.SUCCEEDS));
         }
         var prospect = combine(prospects);
-        causes.forEach((cause, members) ->
-                found.computeIfAbsent(
-                                new Found(prospect.fails() ? cause : cause.doubted(), members),
-                                _ -> new ArrayList<>())
-                        .add(InstanceKey.of(instance)));
+        causes.forEach((cause, members) -> {
+            boolean everywhere = cause.isOutage() ? members.equals(targets) : prospect.fails();
+            found.computeIfAbsent(
+                            new Found(everywhere ? cause : cause.doubted(), members),
+                            _ -> new ArrayList<>())
+                    .add(InstanceKey.of(instance));
+        });
 
         if (prospect != Prospect.COPY_FAILS) {
             counts.merge(expected.target(), expected.moves() ? 1 : 0, Integer::sum);
             applying.forEach(check -> check.reserve(expected));
+            placed.add(expected);
+            neighbours.add(expected, targets);
         }
         return prospect;
     }
 
-    /// Returns the risks of all arrivals so far, the surest first.
+    /// Returns the risks of all arrivals so far, failures before outages, the surest first.
     public List<StartRisk> risks() {
-        return found.entrySet().stream()
-                .map(entry ->
-                        new StartRisk(
-                                entry.getKey().cause(), entry.getValue(), entry.getKey().targets()))
-                .sorted(Comparator.comparing(risk -> risk.cause().likelihood()))
+        var risks =
+                found.entrySet().stream()
+                        .map(entry ->
+                                new StartRisk(
+                                        entry.getKey().cause(),
+                                        entry.getValue(),
+                                        entry.getKey().targets()));
+        return Stream.concat(risks, neighbours.risks())
+                .sorted(
+                        Comparator.comparing((StartRisk risk) -> risk.cause().isOutage())
+                                .thenComparing(risk -> risk.cause().likelihood()))
                 .toList();
     }
 
@@ -138,7 +167,7 @@ public final class StartForecast {
         return applying.stream()
                 .flatMap(check -> check.check(arrival))
                 .map(cause -> arrival.mode() == ArrivalMode.LIVE ? cause.duringCopy() : cause)
-                .filter(cause -> arrival.runs() || cause.stage() == Stage.COPY)
+                .filter(cause -> arrival.runs() || cause.stage() != Stage.START)
                 .distinct()
                 .toList();
     }

@@ -11,9 +11,10 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/// A reason why instances will not, or may not, run on their targets.
+/// A reason why instances will not, or may not, run or serve on their targets.
 ///
 /// The released [Caution] and [Doubt] cannot gain a case, so a plan holds each risk as a
 /// [Caution.Uncertain] with one [Doubt.Unread], whose reason is the risk in JSON.
@@ -41,14 +42,24 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
     /// The step that fails. After a failed copy the instance is still on its source.
     public enum Stage {
         COPY,
-        START
+        START,
+        /// The plan succeeds, but the instance or another one will not start the next time.
+        NEXT_START,
+        /// The instance runs, but does not serve as before.
+        SERVICE
     }
 
     /// What a check has found. Holds no measured figure, so that a saved plan stays valid.
     ///
     /// @param textKey of a message whose argument is the subject
-    /// @param subject the pool, network, device or key concerned; may be empty
+    /// @param subject the pool, network, device or key concerned; may be empty, or from
+    ///   [#subject(String...)]
     public record Cause(Likelihood likelihood, Stage stage, String textKey, String subject) {
+        /// Joins the arguments of a message that has several.
+        static String subject(String... arguments) {
+            return String.join("\t", arguments);
+        }
+
         static Cause certain(String textKey, String subject) {
             return new Cause(Likelihood.CERTAIN, Stage.START, textKey, subject);
         }
@@ -69,11 +80,25 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         /// Returns whether something points to a fault, unlike figures that are merely not read
         /// yet.
         boolean suggestsFault() {
-            return likelihood != Likelihood.UNREAD || textKey.equals(UNREAD_STATUS);
+            return !isOutage()
+                    && (likelihood != Likelihood.UNREAD || textKey.equals(UNREAD_STATUS));
+        }
+
+        /// Returns whether the harm follows a plan that succeeds.
+        boolean isOutage() {
+            return stage == Stage.NEXT_START || stage == Stage.SERVICE;
+        }
+
+        Cause atNextStart() {
+            return new Cause(likelihood, Stage.NEXT_START, textKey, subject);
+        }
+
+        Cause inService() {
+            return new Cause(likelihood, Stage.SERVICE, textKey, subject);
         }
 
         Cause duringCopy() {
-            return new Cause(likelihood, Stage.COPY, textKey, subject);
+            return isOutage() ? this : new Cause(likelihood, Stage.COPY, textKey, subject);
         }
 
         Cause doubted() {
@@ -83,8 +108,18 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         }
     }
 
+    /// Returns the risks that a copy or a start of the plan fails.
     public static List<StartRisk> in(Plan plan) {
-        return plan.cautions().stream().flatMap(one -> of(one).stream()).toList();
+        return all(plan).filter(one -> !one.cause.isOutage()).toList();
+    }
+
+    /// Returns what breaks although the plan succeeds.
+    public static List<StartRisk> outagesIn(Plan plan) {
+        return all(plan).filter(one -> one.cause.isOutage()).toList();
+    }
+
+    private static Stream<StartRisk> all(Plan plan) {
+        return plan.cautions().stream().flatMap(one -> of(one).stream());
     }
 
     /// Returns the risk for which a caution stands; empty for any other caution.
@@ -119,8 +154,9 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         return new Caution.Uncertain(List.of(doubt()));
     }
 
+    /// Returns whether a copy or a start is certain to fail.
     public boolean isCertain() {
-        return cause.likelihood() == Likelihood.CERTAIN;
+        return cause.likelihood() == Likelihood.CERTAIN && !cause.isOutage();
     }
 
     /// Returns whether the risk is only that a host's device cannot be seen through the API.
@@ -129,12 +165,21 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
     }
 
     public Remark remark() {
-        boolean copy = cause.stage() == Stage.COPY;
         var headline =
-                switch (cause.likelihood()) {
-                    case CERTAIN -> copy ? "plan.start.copyFails" : "plan.start.fails";
-                    case POSSIBLE -> copy ? "plan.start.copyMayFail" : "plan.start.mayFail";
-                    case UNREAD -> "plan.start.unread";
+                switch (cause.stage()) {
+                    case COPY ->
+                            worded(
+                                    "plan.start.copyFails",
+                                    "plan.start.copyMayFail",
+                                    "plan.start.unread");
+                    case START ->
+                            worded("plan.start.fails", "plan.start.mayFail", "plan.start.unread");
+                    case NEXT_START -> "plan.outage.nextStart";
+                    case SERVICE ->
+                            worded(
+                                    "plan.outage.certain",
+                                    "plan.outage.possible",
+                                    "plan.outage.unread");
                 };
         var names =
                 Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", ");
@@ -142,6 +187,14 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         return new Remark(
                 isCertain() ? Tone.DANGER : Tone.CAUTION,
                 Phrase.of(headline, names, members),
-                Phrase.of(cause.textKey(), cause.subject()));
+                Phrase.of(cause.textKey(), (Object[]) cause.subject().split("\t", -1)));
+    }
+
+    private String worded(String certain, String possible, String unread) {
+        return switch (cause.likelihood()) {
+            case CERTAIN -> certain;
+            case POSSIBLE -> possible;
+            case UNREAD -> unread;
+        };
     }
 }
