@@ -25,6 +25,10 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.RunProgress;
@@ -40,9 +44,11 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
@@ -278,8 +284,37 @@ final class ApiClusterAccess implements ClusterAccess {
     public Future<Outcome> start(MaintenancePlan plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        var task = new FutureTask<>(() -> runner.run(plan, consent, new Unshown()));
-        Thread.ofVirtual().name("rolling-" + plan.plan().member()).start(task);
+        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, new Unshown()));
+    }
+
+    @Override
+    public Future<Report> readAgain(Report report) {
+        return inBackground(
+                "read-back",
+                () -> {
+                    var reading =
+                            new ReadBack(
+                                    api,
+                                    Thread.currentThread()::isInterrupted,
+                                    () -> {},
+                                    new HashMap<>());
+                    reading.expect(report.postconditions());
+                    return reading.confirm(report.completed());
+                });
+    }
+
+    @Override
+    public Future<InstanceCommand.Result> awaitReady(
+            InstanceKey instance, ReadinessCheck check, boolean production) {
+        authorize(production);
+        return inBackground(
+                instance.title(),
+                () -> check.await(api, instance, Thread.currentThread()::isInterrupted));
+    }
+
+    private static <T> Future<T> inBackground(String name, Callable<T> work) {
+        var task = new FutureTask<>(work);
+        Thread.ofVirtual().name("rolling-" + name).start(task);
         return task;
     }
 

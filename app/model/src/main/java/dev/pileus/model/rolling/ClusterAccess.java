@@ -4,6 +4,9 @@ import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.store.InstanceKey;
@@ -83,6 +86,13 @@ interface ClusterAccess {
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
     Future<Outcome> start(MaintenancePlan plan, boolean production);
+
+    /// Starts to read the results of an evacuation or a restore again.
+    Future<Report> readAgain(Report report);
+
+    /// Starts to repeat an instance's readiness command. Cancelling ends it.
+    Future<InstanceCommand.Result> awaitReady(
+            InstanceKey instance, ReadinessCheck check, boolean production);
 
     /// Starts those of the instances that are stopped. Reports no failure of a start.
     void startAgain(List<InstanceKey> instances, boolean production);

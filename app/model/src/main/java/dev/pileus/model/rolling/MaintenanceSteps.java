@@ -4,6 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
+import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ final class MaintenanceSteps implements AutoCloseable {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private final RunContext context;
+    private final ResultGate results;
+    private final ReadinessGate readiness;
 
     /// The evacuation or restore that this console has started, kept until its end is recorded.
     private Optional<Future<Outcome>> own = Optional.empty();
@@ -42,6 +46,8 @@ final class MaintenanceSteps implements AutoCloseable {
 
     MaintenanceSteps(RunContext context) {
         this.context = context;
+        results = new ResultGate(context);
+        readiness = new ReadinessGate(context);
     }
 
     boolean advance(Step step) {
@@ -69,11 +75,25 @@ final class MaintenanceSteps implements AutoCloseable {
                     Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
         }
         var outcome = operation.resultNow();
+        var report = Report.in(outcome.remarks());
+        if (report.isPresent()) {
+            if (!results.passes(step, member, report.get())) {
+                return false;
+            }
+            var note = results.latest(report.get()).remarks().getFirst().sentences();
+            return complete(step, member, context.cluster()::survey, note);
+        }
         var words =
                 new Phrase.Joined(" ", outcome.remarks().stream().map(Remark::sentences).toList());
         return outcome.isDone()
-                ? end(step, member, StepState.Status.DONE, outcome.summary())
+                ? complete(step, member, context.cluster()::survey, outcome.summary())
                 : rejoin(step, member, Optional.of(words));
+    }
+
+    /// Ends a step that the server has completed, once the member's instances are ready.
+    private boolean complete(Step step, MemberRun member, Supplier<RunSurvey> fresh, Phrase note) {
+        return readiness.passes(step, List.of(member.name()), member.instances(), fresh)
+                && end(step, member, StepState.Status.DONE, note);
     }
 
     private boolean evacuate(MemberRun member) {
@@ -96,11 +116,9 @@ final class MaintenanceSteps implements AutoCloseable {
                     CapacityRules.evacuationPlan(survey.image(), name, run.request()));
         }
         if (member.state(Step.EVACUATE).attempt() > 1) {
-            return context.advance(draft ->
-                    draft.step(
-                            name,
-                            Step.EVACUATE,
-                            state -> state.begun(context.now()).done(context.now())));
+            // An earlier attempt has completed it; its result is checked as that of an unseen step.
+            return context.advance(
+                    draft -> draft.step(name, Step.EVACUATE, state -> state.begun(context.now())));
         }
         var why = Phrase.of("rollingrun.step.evacuatedBefore");
         return context.advance(draft -> {
@@ -189,7 +207,8 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         var goal = step == Step.EVACUATE ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
         if (survey.status(name) == goal) {
-            return end(step, member, StepState.Status.DONE, Phrase.verbatim(""));
+            return results.passesUnseen(step, member, survey)
+                    && complete(step, member, () -> survey, Phrase.verbatim(""));
         }
         // Retries the step, with its preconditions: it was never sent, or failed unobserved.
         return context.advance(draft -> draft.step(name, step, StepState::again));
@@ -242,5 +261,7 @@ final class MaintenanceSteps implements AutoCloseable {
     public void close() {
         own.ifPresent(operation -> operation.cancel(true));
         own = Optional.empty();
+        results.close();
+        readiness.close();
     }
 }

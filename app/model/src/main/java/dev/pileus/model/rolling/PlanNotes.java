@@ -1,5 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -9,11 +11,13 @@ import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,6 +27,8 @@ import java.util.Map;
 record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {
     /// The most members whose services are previewed; the run asks about each in its turn.
     private static final int SAMPLE = 100;
+
+    private static final int MOST_AWAITED = 20;
 
     List<Remark> cautions(List<RollingPlan.Turn> turns) {
         var job = request.job();
@@ -117,8 +123,29 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         if (!turns.isEmpty() && !CephGates.marked(image, request.members()).isEmpty()) {
             texts.add(Phrase.of("rollingrun.note.ceph"));
         }
+        var awaited = List.copyOf(readiness().keySet());
+        if (!awaited.isEmpty()) {
+            texts.add(
+                    Phrase.of(
+                            "rollingrun.ready.plan", Phrase.firstOf(awaited, MOST_AWAITED, ", ")));
+        }
         texts.add(Phrase.of("rollingrun.note.marker", RunMarker.PROFILE));
         return texts.stream().map(text -> new Remark(Tone.NEUTRAL, text)).toList();
+    }
+
+    /// Returns the readiness checks that the run waits for, by the title of the instance.
+    Map<String, ReadinessCheck> readiness() {
+        var checks = new LinkedHashMap<String, ReadinessCheck>();
+        if (!request.turnSteps().isEmpty()) {
+            request.members().stream()
+                    .flatMap(member -> image.instancesOn(member).stream())
+                    .filter(Instance::isUp)
+                    .forEach(one ->
+                            ReadinessCheck.of(one, ReadinessCheck.LIMIT)
+                                    .ifPresent(check ->
+                                            checks.put(InstanceKey.of(one).title(), check)));
+        }
+        return checks;
     }
 
     static Phrase split(String domain) {

@@ -73,6 +73,11 @@ final class RollingPlanner {
         cautions.addAll(restarts.remarks());
         var texts = new PlanNotes(request, image, order.socketMember());
         cautions.addAll(texts.cautions(turns));
+        var faults =
+                texts.readiness().values().stream().flatMap(one -> one.fault().stream()).toList();
+        if (!faults.isEmpty()) {
+            obstacles.add(Names.ofPhrases(faults));
+        }
         if (request.job().updates()) {
             statements.addFirst(Phrase.of("rollingrun.acknowledge.update"));
         }

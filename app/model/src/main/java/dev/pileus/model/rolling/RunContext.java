@@ -40,6 +40,7 @@ record RunContext(
     static final String MARKER = "marker";
 
     private static final int AT_ONCE = 16;
+    private static final int MOST_PROBLEMS = 3;
 
     RunState run() {
         return journal.current().orElseThrow();
@@ -109,6 +110,30 @@ record RunContext(
             draft.waiting(new Waiting(gates, since, limit));
         });
         return late && hold(overdue.get());
+    }
+
+    /// Publishes a wait that ends by itself within about `limit`. Always returns false.
+    boolean showWaiting(Gate gate, Duration limit) {
+        var since = run().waiting().map(Waiting::since).orElseGet(this::now);
+        journal.show(draft -> {
+            draft.proceed();
+            draft.waiting(new Waiting(List.of(gate), since, limit));
+        });
+        return false;
+    }
+
+    /// Pauses the run for problems that the administrator may check again or accept.
+    ///
+    /// @param keys what accepting adds to the [RunBaseline]
+    boolean askToAccept(List<String> members, Step step, List<Remark> problems, Set<String> keys) {
+        var remarks = new ArrayList<>(problems.stream().limit(MOST_PROBLEMS).toList());
+        if (problems.size() > MOST_PROBLEMS) {
+            var others = problems.stream().skip(MOST_PROBLEMS).map(Remark::headline).toList();
+            remarks.add(new Remark(Tone.CAUTION, Names.ofPhrases(others)));
+        }
+        var choices = List.of(Choice.RESUME, Choice.APPROVE);
+        journal.show(RunDraft::notWaiting);
+        return hold(new Hold(Hold.Kind.GATE, members, step, remarks, Map.of(), choices, keys));
     }
 
     /// Returns whether all preconditions hold; if not, makes the run wait or pause.

@@ -18,6 +18,7 @@ final class Turns implements AutoCloseable {
     private final HostSteps commands;
     private final MaintenanceSteps maintenance;
     private final Reboots reboots;
+    private final ReadinessGate readiness;
 
     /// The time since which all checks after the current members' maintenance have kept passing.
     private Optional<Instant> calmSince = Optional.empty();
@@ -27,6 +28,7 @@ final class Turns implements AutoCloseable {
         this.commands = commands;
         maintenance = new MaintenanceSteps(context);
         reboots = new Reboots(context);
+        readiness = new ReadinessGate(context);
     }
 
     boolean advance() {
@@ -90,6 +92,10 @@ final class Turns implements AutoCloseable {
                     Hold.of(Hold.Kind.APPROVAL, names, first, reason, Choice.APPROVE, Choice.SKIP)
                             .with(List.of(), approvals));
         }
+        var running = names.stream().flatMap(name -> survey.running(name).stream()).toList();
+        if (!readiness.passes(Step.CHECK, names, running, () -> survey)) {
+            return false;
+        }
         calmSince = Optional.empty();
         return context.advance(draft -> {
             draft.turn(names);
@@ -117,6 +123,7 @@ final class Turns implements AutoCloseable {
         new HostServiceGate(context).recovered(gates, names);
         if (!gates.allPassed()) {
             calmSince = Optional.empty();
+            readiness.close();
             return context.passes(gates, names, Step.SETTLE);
         }
         var now = context.now();
@@ -133,6 +140,10 @@ final class Turns implements AutoCloseable {
                     .show(draft -> draft.waiting(new Waiting(gates.list(), began, limits.gate())));
             return false;
         }
+        var instances = members.stream().flatMap(one -> one.instances().stream()).toList();
+        if (!readiness.passes(Step.SETTLE, names, instances, gates::survey)) {
+            return false;
+        }
         return context.advance(draft -> {
             names.forEach(name -> draft.step(name, Step.SETTLE, state -> state.done(now)));
             draft.turn(List.of());
@@ -142,5 +153,6 @@ final class Turns implements AutoCloseable {
     @Override
     public void close() {
         maintenance.close();
+        readiness.close();
     }
 }

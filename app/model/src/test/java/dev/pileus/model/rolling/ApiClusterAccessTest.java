@@ -13,6 +13,10 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -78,6 +82,26 @@ class ApiClusterAccessTest {
                         RollingRunner.RefusedException.class,
                         refused -> assertThat(refused.remarks()).containsExactly(refusal));
         assertThat(runs).hasValue(0);
+    }
+
+    @Test
+    void readsTheResultsOfAReportAgain() throws Exception {
+        var text = Phrase.verbatim("web runs.");
+        var mended =
+                new Postcondition() {
+                    @Override
+                    public Phrase expected() {
+                        return text;
+                    }
+
+                    @Override
+                    public Finding check(Reading now) {
+                        return Finding.holds();
+                    }
+                };
+        var first = new Report(List.of(Finding.differs(text, text)), List.of(mended), List.of());
+
+        assertThat(access.readAgain(first).get().findings()).containsExactly(Finding.holds(text));
     }
 
     @Test

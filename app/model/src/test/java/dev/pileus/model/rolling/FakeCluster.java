@@ -6,6 +6,10 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.members.MaintenancePlan;
@@ -30,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,6 +63,13 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final Set<String> staysAway = new HashSet<>();
     final Set<String> unheard = new HashSet<>();
     final List<InstanceKey> started = new ArrayList<>();
+
+    /// The instances whose readiness command fails.
+    final Set<String> unready = new HashSet<>();
+
+    /// What the read-back of an evacuation or restore finds; nothing is stated if it is empty.
+    List<Finding> findings = List.of();
+
     final Set<String> withoutSsh = new HashSet<>();
     final Map<String, Integer> exitCodes = new HashMap<>();
     final Map<String, Phrase> errors = new HashMap<>();
@@ -194,6 +206,33 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         started.addAll(instances);
     }
 
+    @Override
+    public synchronized Future<InstanceCommand.Result> awaitReady(
+            InstanceKey instance, ReadinessCheck check, boolean production) {
+        actions.add("READY " + instance.name());
+        var failure =
+                Optional.of(Phrase.verbatim("refused"))
+                        .filter(_ -> unready.contains(instance.name()));
+        var result = new CompletableFuture<InstanceCommand.Result>();
+        after(
+                3,
+                () ->
+                        result.complete(
+                                new InstanceCommand.Result(OptionalInt.empty(), "", failure)));
+        return result;
+    }
+
+    @Override
+    public synchronized Future<Report> readAgain(Report report) {
+        var result = new CompletableFuture<Report>();
+        after(1, () -> result.complete(readBack(report.completed().getFirst())));
+        return result;
+    }
+
+    private Report readBack(Remark completed) {
+        return new Report(findings, List.of(), List.of(completed));
+    }
+
     private Instant bootedAt(String member) {
         return booted.getOrDefault(member, Instant.EPOCH);
     }
@@ -276,8 +315,10 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
                     }
                     var remark =
                             new Remark(Tone.NEUTRAL, Phrase.verbatim(fails ? "disk full" : "done"));
+                    var report = readBack(remark);
+                    boolean done = !fails && report.isAsPlanned();
                     result.complete(
-                            new Outcome(!fails, List.of(remark), Map.of(), Optional.empty()));
+                            new Outcome(done, report.remarks(), Map.of(), Optional.empty()));
                 });
         return result;
     }

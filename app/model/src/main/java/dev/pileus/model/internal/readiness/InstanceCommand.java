@@ -25,8 +25,13 @@ public record InstanceCommand(String line, Duration limit) {
     ///
     /// @param status empty if the command did not start, or did not end by itself
     /// @param output the end of its standard output and standard error
-    /// @param failure empty only for the exit status 0
-    public record Result(OptionalInt status, String output, Optional<Phrase> failure) {}
+    /// @param reason why it has failed; empty only for the exit status 0
+    public record Result(OptionalInt status, String output, Optional<Phrase> reason) {
+        /// Returns the reason, followed by the output.
+        public Optional<Phrase> failure() {
+            return reason.map(why -> withOutput(why, output));
+        }
+    }
 
     /// Runs the command and waits for it. A failed request is a result, not an exception.
     public Result run(ServerApi api, InstanceKey key, BooleanSupplier stopped) {
@@ -68,13 +73,17 @@ public record InstanceCommand(String line, Duration limit) {
         if (status < 0 || (status == 0 && operation.hasFailed())) {
             return failed(otherwise, tail);
         }
-        var failure = tail.after(Phrase.of("pause.command.status", status));
+        var failure = Phrase.of("pause.command.status", status);
         return new Result(
                 OptionalInt.of(status), tail.text(), Optional.of(failure).filter(_ -> status != 0));
     }
 
     private static Result failed(Phrase reason, Tail tail) {
-        return new Result(OptionalInt.empty(), tail.text(), Optional.of(tail.after(reason)));
+        return new Result(OptionalInt.empty(), tail.text(), Optional.of(reason));
+    }
+
+    private static Phrase withOutput(Phrase reason, String output) {
+        return output.isEmpty() ? reason : Phrase.of("pause.command.output", reason, output);
     }
 
     /// Keeps the last bytes that are written to it.
@@ -96,7 +105,7 @@ public record InstanceCommand(String line, Duration limit) {
         }
 
         public Phrase after(Phrase reason) {
-            return text().isEmpty() ? reason : Phrase.of("pause.command.output", reason, text());
+            return withOutput(reason, text());
         }
     }
 }
