@@ -2,7 +2,6 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.Hold;
@@ -103,7 +102,7 @@ final class RunPane {
                             remarks,
                             () ->
                                     remarks.stream()
-                                            .map(one -> RemarkBox.of(one, messages))
+                                            .map(one -> OutputRemark.of(one, messages))
                                             .toList());
                     waited.setText(summary.waited(now).map(messages::text).orElse(""));
                     table.tick();

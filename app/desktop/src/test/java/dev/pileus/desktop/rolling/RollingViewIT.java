@@ -90,6 +90,32 @@ class RollingViewIT {
     }
 
     @Test
+    void offersTheOutputOfAFailedReadinessCommand() {
+        var remark =
+                new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("rollingrun.ready.failed", "queue", "node2"),
+                        Phrase.verbatim("The command exited with status 1.\n> no broker\n> retry"));
+        var hold =
+                new Hold(
+                        Hold.Kind.GATE,
+                        List.of("node3"),
+                        Step.EVACUATE,
+                        List.of(remark),
+                        Map.of(),
+                        List.of(Choice.RESUME, Choice.APPROVE),
+                        Set.of("unready"));
+        show(SampleRun.rebooting().held(hold), "1440x900");
+
+        console.awaitSaid("queue is on node2, but is not ready.");
+        assertThat(console.says("no broker")).isFalse();
+        console.click("#rolling-show-output");
+        String output = FxThread.ask(((TextArea) console.node(".remark-output"))::getText);
+        assertThat(output).isEqualTo("no broker\nretry");
+        console.photograph("rolling-unready");
+    }
+
+    @Test
     void showsARunAndPassesOnItsControls() {
         show(SampleRun.rebooting(), "1440x900");
 
