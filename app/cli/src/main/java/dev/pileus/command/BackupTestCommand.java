@@ -59,7 +59,7 @@ final class BackupTestCommand extends ConsoleCommand {
             names = "--command",
             paramLabel = "COMMAND",
             description =
-                    "a shell command that must succeed in each instance; default: its user.pileus.backup.test")
+                    "a shell command that must succeed in each instance; default: its user.pileus.backup.test, else its user.pileus.readiness.command")
     Optional<String> command = Optional.empty();
 
     @Option(

@@ -127,6 +127,24 @@ class BackupProofIT {
 
     @Test
     @RealIncus
+    void repeatsTheReadinessCommandUnlessACheckIsGiven() throws IOException {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            var backups = privileged(cluster);
+            backups.client("init " + RealCluster.IMAGE + " web");
+            var secondTime = "test -e /asked || { touch /asked; exit 1; }";
+            cluster.client("config", "set", "web", "user.pileus.readiness.command=" + secondTime);
+            backups.complete();
+
+            assertThat(test(backups, 0))
+                    .contains("Checked with the readiness command", "web: started, check passed");
+            assertThat(test(backups, 0, "--dry-run", "--command=given"))
+                    .contains("given")
+                    .doesNotContain("/asked");
+        }
+    }
+
+    @Test
+    @RealIncus
     void removesOnlyItsOwnAfterAKillAndAfterCtrlC() throws Exception {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
             var backups = privileged(cluster);

@@ -20,6 +20,7 @@ import dev.pileus.model.internal.backup.store.DamageMark;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -37,6 +38,7 @@ import java.util.function.DoubleConsumer;
 /// @param definition the instance as it is imported
 /// @param imports the volumes, and then the instance
 /// @param command empty if the instance is only started
+/// @param readiness present if `command` is the readiness command, which is repeated
 /// @param findings of the planning; one of the tone `DANGER` prevents the test
 record InstanceTrial(
         BackupItem item,
@@ -44,6 +46,7 @@ record InstanceTrial(
         Instance definition,
         Map<BackupItem, ArchiveImport> imports,
         String command,
+        Optional<ReadinessCheck> readiness,
         List<Remark> findings) {
     /// How long an instance must keep running before it counts as started.
     private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -68,12 +71,14 @@ record InstanceTrial(
             restore(server, backup, share);
             reached = Verdict.NOT_RUNNING;
             long pid = start(server, limit);
-            if (command.isEmpty()) {
+            if (command.isEmpty() && readiness.isEmpty()) {
                 return new Ending(Verdict.STARTED, Phrase.verbatim(""));
             }
+            var key = InstanceKey.of(definition);
             var result =
-                    new InstanceCommand(command, limit)
-                            .run(server, InstanceKey.of(definition), Task::isStopped);
+                    readiness.isPresent()
+                            ? readiness.get().await(server, key, Task::isStopped)
+                            : new InstanceCommand(command, limit).run(server, key, Task::isStopped);
             if (result.failure().isPresent()) {
                 // A shell exits with 126 or 127 if it cannot execute or find the program.
                 boolean ran = !List.of(126, 127).contains(result.status().orElse(127));

@@ -115,6 +115,7 @@ final class ProofPlan implements PlannedChange {
                 "proof.note.disks",
                 one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
         note(all, "proof.note.unchecked", one -> one.command().isEmpty());
+        note(all, "proof.note.readiness", one -> one.readiness().isPresent());
         var used =
                 trials.stream()
                         .flatMap(one -> one.imports().keySet().stream())

@@ -17,10 +17,12 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -120,7 +122,12 @@ record TrialPlanner(
                 request.command().isEmpty()
                         ? source.setting(ProofRequest.COMMAND_KEY).strip()
                         : request.command();
-        return new InstanceTrial(item, source, definition, imports, command, found);
+        var readiness = ReadinessCheck.of(source, request.limit()).filter(_ -> command.isEmpty());
+        readiness
+                .flatMap(ReadinessCheck::fault)
+                .ifPresent(fault -> found.add(new Remark(Tone.CAUTION, fault)));
+        var line = readiness.map(ReadinessCheck::command).orElse(command);
+        return new InstanceTrial(item, source, definition, imports, line, readiness, found);
     }
 
     private static ImportLimits.Content content(BackupItem item) {
