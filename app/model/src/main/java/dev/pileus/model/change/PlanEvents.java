@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Finding.Kind;
 import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -27,28 +28,29 @@ final class PlanEvents {
                         outcome.isDone() ? Optional.empty() : Optional.of(failure(plan, outcome)));
     }
 
-    /// Puts the findings of a problem into the event's error, from which secrets are removed.
+    /// Stores why a result is not confirmed as the event's error, since it can quote a server.
     private static WorkEvent of(PlannedChange plan, Report report) {
-        var problems =
-                new Phrase.Joined(
-                        " ",
-                        report.problems().stream().map(one -> one.remark().sentences()).toList());
-        var notes =
-                new Phrase.Joined(
-                        " ", report.of(Finding.Kind.NOTED).stream().map(Finding::text).toList());
-        return switch (report.verdict()) {
-            case AS_PLANNED ->
-                    event("plan-confirmed", Tone.OK, "readback.event.asPlanned", plan)
-                            .withDetail(notes);
-            case DIFFERS ->
-                    event("plan-differs", Tone.DANGER, "readback.event.differs", plan)
-                            .withDetail(new Phrase.Told(report))
-                            .withError(problems);
-            case NOT_CONFIRMED ->
-                    event("plan-unconfirmed", Tone.DANGER, "readback.event.notConfirmed", plan)
-                            .withDetail(new Phrase.Told(report))
-                            .withError(problems);
-        };
+        var event =
+                switch (report.verdict()) {
+                    case AS_PLANNED ->
+                            event("plan-confirmed", Tone.OK, "readback.event.asPlanned", plan);
+                    case DIFFERS ->
+                            event("plan-differs", Tone.DANGER, "readback.event.differs", plan);
+                    case NOT_CONFIRMED ->
+                            event(
+                                    "plan-unconfirmed",
+                                    Tone.DANGER,
+                                    "readback.event.notConfirmed",
+                                    plan);
+                };
+        var found =
+                report.findings().stream()
+                        .filter(one -> one.kind() != Kind.HOLDS)
+                        .map(one ->
+                                one.kind() == Kind.DIFFERS ? one.remark().sentences() : one.text());
+        var reasons = report.of(Kind.NOT_CONFIRMED).stream().map(Finding::detail).distinct();
+        return event.withDetail(new Phrase.Joined(" ", found.toList()))
+                .withError(new Phrase.Joined(" ", reasons.toList()));
     }
 
     private static WorkEvent failure(PlannedChange plan, Outcome outcome) {

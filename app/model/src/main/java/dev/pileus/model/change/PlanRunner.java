@@ -15,6 +15,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The only code that executes plans. It applies the same checks (read-only connection, obstacles,
 /// user consent) whether a dialog, a gesture or a command starts the plan. Thread-safe.
 public final class PlanRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
+
     private final ServerApi server;
     private final Supplier<ConnectionMark> mark;
     private final WorkEvents events;
@@ -159,6 +164,7 @@ public final class PlanRunner {
                         progress::isStopped,
                         () -> progress.tell(Phrase.of("readback.reading"), -1),
                         completedSteps.computeIfAbsent(plan, _ -> new ConcurrentHashMap<>()));
+        long begun = System.nanoTime();
         Outcome outcome;
         try {
             outcome = readBack.binding().call(() -> plan.run(new Permit(server), progress));
@@ -167,6 +173,10 @@ public final class PlanRunner {
             throw thrown;
         }
         outcome = confirmed(outcome, readBack);
+        LOG.debug(
+                "The plan ran for {} ms, {} ms of them to read back",
+                Duration.ofNanos(System.nanoTime() - begun).toMillis(),
+                readBack.spent().toMillis());
         if (outcome.isDone()) {
             completedSteps.remove(plan);
         }

@@ -4,6 +4,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.StatedResults;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -192,6 +194,8 @@ public interface StepPlan extends PlannedChange {
 
     @Override
     default PlanSheet sheet(Messages messages) {
+        StatedResults.state(() ->
+                steps().stream().flatMap(step -> Expecting.of(step.task()).stream()).toList());
         var rows = rows(messages);
         var obstacles = obstacles();
         return new PlanSheet(

@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.PlanningContext;
@@ -137,7 +138,7 @@ public final class PlanApplication {
         begun = true;
         var outcome = plan.run(permit, progress);
         try {
-            applied.end(file, outcome.isDone());
+            applied.end(file, outcome.isDone() && ReadBack.current().confirm().isAsPlanned());
         } catch (IOException unwritable) {
             // Only logs that the run's result could not be saved: the record written at its start
             // already marks the plan file as run.

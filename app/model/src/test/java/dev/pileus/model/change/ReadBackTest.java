@@ -9,6 +9,7 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.Finding;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -162,6 +164,42 @@ class ReadBackTest {
         earlier = run(plan).states();
 
         assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
+    }
+
+    @Test
+    void aRecheckSendsNothingAndKeepsTheUndo() {
+        var reads = new AtomicInteger();
+        var plan = plan(_ -> reads.getAndIncrement() == 0 ? STOPPED : Finding.holds());
+        var first = run(plan);
+
+        var second = run(new Recheck(plan, first));
+
+        assertThat(Recheck.suits(first)).isTrue();
+        assertThat(texts(second)).containsExactly("Done.", "The result is as planned. web runs.");
+        assertThat(second.followUp()).isPresent();
+        assertThat(sent).hasValue(1);
+    }
+
+    @Test
+    void theHistoryTellsTheThreeOutcomesApart() {
+        var unread = Finding.notConfirmed(Phrase.verbatim("Unknown."), Phrase.verbatim("words"));
+
+        var events =
+                Stream.of(Finding.holds(), STOPPED, unread)
+                        .map(finding -> plan(_ -> finding))
+                        .map(plan -> PlanEvents.of(plan, run(plan)).orElseThrow())
+                        .map(event ->
+                                String.join(
+                                        "|",
+                                        event.action(),
+                                        ENGLISH.text(event.detail()),
+                                        ENGLISH.text(event.error())));
+
+        assertThat(events)
+                .containsExactly(
+                        "plan-confirmed||",
+                        "plan-differs|web is stopped. Start it.|",
+                        "plan-unconfirmed|Unknown.|words");
     }
 
     @Test

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Collects the expected results of one run of a plan, and reads them back. The runner binds it
 /// while the plan runs, so that it reaches the plan through any wrapper. Thread-safe.
@@ -28,6 +30,7 @@ public final class ReadBack {
     private final Poller poller;
     private final Runnable onReading;
     private final Map<Object, List<Postcondition>> completedSteps;
+    private final AtomicLong spentNanos = new AtomicLong();
     private final Queue<Due> due = new ConcurrentLinkedQueue<>();
     private final Queue<Postcondition> checked = new ConcurrentLinkedQueue<>();
     private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
@@ -67,7 +70,19 @@ public final class ReadBack {
 
     /// Reads the baselines, before a change; returns what to [#expect] after it. Blocks.
     public List<Postcondition> withBaselines(List<Postcondition> postconditions) {
-        return Poller.withBaselines(postconditions, new Reading(poller.server()));
+        return timed(() -> Poller.withBaselines(postconditions, new Reading(poller.server())));
+    }
+
+    private <T> T timed(Supplier<T> reading) {
+        var begun = poller.timer().now();
+        var result = reading.get();
+        spentNanos.addAndGet(poller.timer().now().minus(begun).toNanos());
+        return result;
+    }
+
+    /// Returns how long the run has waited for the read-back so far.
+    public Duration spent() {
+        return Duration.ofNanos(spentNanos.get());
     }
 
     /// Reads the baselines of several steps in one round, and returns them by step. Blocks.
@@ -124,7 +139,7 @@ public final class ReadBack {
         var taken = take();
         if (!taken.isEmpty()) {
             onReading.run();
-            findings.addAll(poller.poll(taken));
+            findings.addAll(timed(() -> poller.poll(taken)));
         }
         return new Report(List.copyOf(findings), List.copyOf(checked), completed);
     }

@@ -128,11 +128,11 @@ public record Report(
 
     /// Joins the first few distinct sentences, and counts the others.
     static Phrase brief(List<Phrase> sentences) {
-        return new Phrase.Told(messages ->
-                messages.text(
-                        Phrase.firstOf(
-                                sentences.stream().map(messages::text).distinct().toList(),
-                                MOST_CONFIRMED,
-                                " ")));
+        return new Phrase.Told(messages -> {
+            var all = sentences.stream().map(messages::text).distinct().toList();
+            var first = String.join(" ", all.stream().limit(MOST_CONFIRMED).toList());
+            int omitted = all.size() - MOST_CONFIRMED;
+            return omitted > 0 ? messages.text("readback.more", first, omitted) : first;
+        });
     }
 }
