@@ -12,6 +12,8 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.backup.job.BackupWatch;
+import dev.pileus.model.internal.expected.Recheck;
+import dev.pileus.model.internal.expected.ShownSheet;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -42,8 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /// The dialog that shows a change before it runs or, when reopened, its progress and outcome.
 final class PlanDialogController {
-    /// The maximum number of commands and failure messages shown; the table still has a row for
-    /// every step.
+    /// The maximum number of commands shown; the table still has a row for every step.
     private static final int MOST_LINES = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(PlanDialogController.class);
@@ -163,16 +164,26 @@ final class PlanDialogController {
         boolean offers = !runs && ended.map(result -> !result.isDone()).orElse(true);
         var option = modes.getValue();
         execution
-                .filter(_ -> !offers || option.again().isPresent())
+                .filter(_ -> !offers || option.again().isPresent() || recheck().isPresent())
                 .map(PlanRun::change)
                 .ifPresentOrElse(this::show, () -> planner.plan(option, cluster.getValue()));
 
-        Widgets.show(modeRow, offers && offered.size() > 1);
+        Widgets.show(modeRow, offers && offered.size() > 1 && recheck().isEmpty());
         Widgets.show(run, offers);
         Widgets.show(save, execution.isEmpty() && !offered.getFirst().lacksFileFormat());
         Widgets.show(progressArea, runs);
         cancel.setText(messages.text(cancelTitle()));
         execution.ifPresent(this::showStatus);
+    }
+
+    /// Returns the retry of a change whose steps have all completed, which only reads.
+    private Optional<Recheck> recheck() {
+        return execution.flatMap(ran ->
+                ran.status()
+                        .get()
+                        .outcome()
+                        .filter(Recheck::suits)
+                        .map(result -> new Recheck(ran.change(), result)));
     }
 
     private void showThatItIsPlanned() {
@@ -226,7 +237,7 @@ final class PlanDialogController {
         shown = change;
         Widgets.show(saved, false);
         host.shown(change);
-        var sheet = change.sheet(messages);
+        var sheet = ShownSheet.of(change, messages);
         title.setText(sheet.title());
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());
@@ -305,12 +316,11 @@ final class PlanDialogController {
         ended.ifPresent(result -> {
             run.setText(
                     messages.text(table.getItems().size() > 1 ? "plan.retry" : "plan.retry.only"));
-            var all = result.remarks();
-            outcome.getChildren().setAll(drawn(all.stream().limit(MOST_LINES).toList()));
-            if (all.size() > MOST_LINES) {
-                outcome.getChildren()
-                        .add(new Label(messages.text(Phrase.more(all.size() - MOST_LINES))));
+            if (Recheck.suits(result)) {
+                showApproval(
+                        new PlanSheet.Approval(messages.text("readback.again"), true, false, ""));
             }
+            outcome.getChildren().setAll(OutcomeNodes.of(result, messages));
             result.followUp().map(this::button).ifPresent(outcome.getChildren()::add);
             offered.getFirst()
                     .next()
@@ -337,7 +347,9 @@ final class PlanDialogController {
     @FXML
     void run() {
         var again = execution.flatMap(_ -> modes.getValue().again());
-        if (again.isPresent()) {
+        if (recheck().isPresent()) {
+            host.run(recheck().orElseThrow());
+        } else if (again.isPresent()) {
             host.close();
             again.get().accept(execution.orElseThrow().change(), execution.orElseThrow().done());
         } else if (shown != null) {

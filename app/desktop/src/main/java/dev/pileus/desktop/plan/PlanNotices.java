@@ -6,6 +6,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -110,6 +111,8 @@ final class PlanNotices {
     /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its
     /// first remark, so a completed change is not always green.
     private static Tone tone(Outcome outcome) {
-        return outcome.isDone() ? outcome.remarks().getFirst().tone() : Tone.DANGER;
+        return outcome.isDone() || Recheck.suits(outcome)
+                ? outcome.remarks().getFirst().tone()
+                : Tone.DANGER;
     }
 }

@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -62,6 +63,11 @@ final class PlanRun implements PlannedChange.Progress {
 
     PlannedChange change() {
         return change;
+    }
+
+    /// Returns the change that was made, also if this run only reads its results again.
+    PlannedChange original() {
+        return Recheck.original(change);
     }
 
     /// Returns the status, which is updated on the FX thread only.

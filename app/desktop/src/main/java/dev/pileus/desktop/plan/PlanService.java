@@ -356,7 +356,7 @@ public final class PlanService {
         }
         refresh.run();
         if (outcome.isDone()) {
-            successListeners.forEach(listener -> listener.accept(plan.run().change()));
+            successListeners.forEach(listener -> listener.accept(plan.run().original()));
         }
         if (!(shell.dialog().get().orElse(null) instanceof PlanDialog dialog
                 && dialog.shows(plan.run()))) {

@@ -1,0 +1,89 @@
+package dev.pileus.desktop.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Product;
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.expected.Recheck;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// What the dialog shows of a plan's expected results, before and after the run.
+@ExtendWith(Desktop.class)
+class ResultDialogIT {
+    private final ClusterImage image = SampleCluster.image();
+    private final PlanWindow window = new PlanWindow(image);
+    private final PlannedChange plan =
+            new MaintenancePlan(
+                    EvacuationPlan.of(image, "node3", EvacuationMode.AUTOMATIC),
+                    new StockCommands(Product.INCUS, ""));
+
+    @AfterEach
+    void close() {
+        window.close();
+    }
+
+    @Test
+    void statesTheExpectedResultsOutsideTheSavedSheet() {
+        window.open(plan, Language.ENGLISH, Theme.LIGHT);
+
+        assertThat(window.says("Expected afterwards: node3 is evacuated.")).isTrue();
+        assertThat(plan.sheet(Messages.symbolic()).toString()).doesNotContain("readback.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Language.class)
+    void listsTheFindingsAndOffersOnlyToReadAgain(Language language) {
+        var messages = new Messages(language, Desktop.CLOCK);
+        var stopped = Phrase.of("readback.leftStopped", "queue");
+        var report =
+                new Report(
+                        List.of(
+                                Finding.holds(Phrase.of("readback.expect.votes", 3)),
+                                Finding.holds(Phrase.of("readback.expect.runsOn", "db-1", "node2")),
+                                Finding.noted(
+                                        Phrase.of("readback.elsewhere", "web-1", "node1", "node2")),
+                                Finding.differs(stopped, Phrase.of("readback.leftStopped.remedy"))),
+                        List.of(),
+                        List.of(
+                                new Remark(
+                                        Tone.OK,
+                                        Phrase.of("plan.result.evacuate.done", "node3", 0))));
+        var outcome = new Outcome(false, report.remarks(), Map.of(), Optional.empty());
+        var execution = new PlanRun(plan, Set.of());
+        window.open(plan, Optional.of(execution), language, Theme.LIGHT);
+
+        Desktop.act(() -> execution.end(outcome));
+        Desktop.settle();
+
+        assertThat(window.says(messages.text("readback.differs", 1))).isTrue();
+        assertThat(window.says(messages.text(stopped))).isTrue();
+        assertThat(window.button("#plan-run").getText()).isEqualTo(messages.text("readback.again"));
+        window.photograph("plan-differs-" + language.code());
+        window.click("#plan-run");
+        assertThat(window.asked()).containsExactly(new Recheck(plan, outcome));
+    }
+}
