@@ -100,7 +100,7 @@ final class ApplyCommand extends ConsoleCommand {
             refuse(runner.refusals(plan, consent), REFUSED);
         }
         var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return outcome.isDone() ? 0 : CommandFailure.FAILED;
+        return TerminalRun.status(outcome);
     }
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its

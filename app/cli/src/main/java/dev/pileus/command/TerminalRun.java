@@ -5,6 +5,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
@@ -22,6 +23,9 @@ final class TerminalRun implements PlannedChange.Progress {
     /// How long Ctrl+C waits for the plan's current step to end; a move, for example, may still
     /// have to restart the instance that it stopped.
     private static final Duration GRACE = Duration.ofSeconds(45);
+
+    private static final int DIFFERS = 5;
+    private static final int NOT_CONFIRMED = 6;
 
     private final Invocation invocation;
     private final PlannedChange plan;
@@ -44,6 +48,16 @@ final class TerminalRun implements PlannedChange.Progress {
         plan.sheet(invocation.messages())
                 .rows()
                 .forEach(row -> subjects.put(row.key(), row.subject()));
+    }
+
+    /// Returns the exit status that tells a failure, a difference and an unread result apart.
+    static int status(Outcome outcome) {
+        if (outcome.isDone()) {
+            return 0;
+        }
+        return Report.in(outcome.remarks())
+                .map(report -> report.verdict() == Report.Verdict.DIFFERS ? DIFFERS : NOT_CONFIRMED)
+                .orElse(CommandFailure.FAILED);
     }
 
     /// Blocks until the plan has ended, and prints its outcome.
