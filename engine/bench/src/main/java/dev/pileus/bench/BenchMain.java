@@ -168,6 +168,7 @@ public final class BenchMain implements Runnable {
             out.printf("Preparing %d running containers on each.%n", containers);
             field.each(contender -> contender.launch(containers));
             new Rounds(field, results, rounds, out).run(Benchmark.maintenance());
+            field.each(new ReadBackTimes(rounds, out)::measure);
             if (withLists) {
                 field.each(contender -> contender.remove(containers));
                 out.printf("Preparing %d stopped instances on each.%n", instances);
