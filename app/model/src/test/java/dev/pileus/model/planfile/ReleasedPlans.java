@@ -86,6 +86,11 @@ final class ReleasedPlans {
     }
 
     static PlanningContext context() throws IOException {
+        return context("https://lab:8443");
+    }
+
+    /// Returns a context with one saved connection, `lab`, at the address.
+    static PlanningContext context(String address) throws IOException {
         var empty = Path.of("target/no-connections");
         var own =
                 new OwnIdentity(
@@ -101,7 +106,7 @@ final class ReleasedPlans {
         var lab =
                 new SavedConnection(
                         "lab",
-                        List.of(Endpoint.parse("https://lab:8443")),
+                        List.of(Endpoint.parse(address)),
                         Optional.empty(),
                         new IdentityChoice.Own(),
                         "");

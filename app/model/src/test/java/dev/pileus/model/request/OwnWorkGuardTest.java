@@ -2,17 +2,26 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.forecast.MarkedImages;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.RefusedPlan;
+import dev.pileus.model.internal.planning.Sequel;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.internal.state.RunProgress.Stage;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +68,48 @@ class OwnWorkGuardTest {
     }
 
     @Test
+    void refusesAnImportWithoutTargetIfTheConnectedMemberIsInTurn() {
+        var request =
+                new ArchiveRequest.ImportInstance(
+                        new Entity.Instance("default", "new"), Path.of("new.tar"), "", "");
+        var image = scene.image();
+        var turn = MarkedImages.turn(Stage.REBOOT, "m1", false, image.takenAt());
+
+        assertThat(obstacles(request, MarkedImages.locked(image, turn.config())))
+                .contains("m1 rebooting");
+        assertThat(obstacles(request, during(Stage.REBOOT, false))).doesNotContain("rebooting");
+    }
+
+    @Test
+    void refusesOnlyTheSettingsOfTheMemberInTurn() {
+        var image = during(Stage.REBOOT, false);
+
+        assertThat(obstacles(setting("m2"), image)).contains("m2 rebooting");
+        assertThat(obstacles(setting("m3"), image)).doesNotContain("rebooting");
+        assertThat(obstacles(setting(""), during(Stage.UPDATE, false))).isEmpty();
+    }
+
+    @Test
+    void refusesTheUndoOfAMoveOnceItsSourceIsInTurn() {
+        var move =
+                Requests.of(
+                        new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m3"));
+        var before = Facts.of(scene.image(), "");
+        var undo = ((StepPlan) move.draft(before)).followUp().orElseThrow();
+        var moved =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
+                        .administered()
+                        .running("m3", "web")
+                        .image();
+        var turn = MarkedImages.turn(Stage.EVACUATE, "m1", false, moved.takenAt());
+        var sequel = Sequel.of(move.subject(), move.touches(before), undo);
+
+        assertThat(Planner.plan(sequel, before.at(moved)).obstacles()).isEmpty();
+        assertThat(Planner.plan(sequel, before.at(MarkedImages.locked(moved, turn.config()))))
+                .isInstanceOf(RefusedPlan.class);
+    }
+
+    @Test
     void removesNoOtherMemberWhileOneIsAboutToGoDown() {
         assertThat(obstacles(new MemberRequest.Remove("m3"), during(Stage.REBOOT, false)))
                 .contains("m2 rebooting");
@@ -88,6 +139,10 @@ class OwnWorkGuardTest {
                 .contains("Never start")
                 .doesNotContain("start it first");
         assertThat(obstacles(REMOVE, image)).isEmpty();
+    }
+
+    private static ChangeRequest setting(String member) {
+        return new SettingsRequest(List.of(new SettingChange(member, "user.note", "", "new")));
     }
 
     private ClusterImage during(Stage stage, boolean paused) {

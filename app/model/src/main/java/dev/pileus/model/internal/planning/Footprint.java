@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /// What a request touches: objects, each with the right that it takes, and members.
 ///
-/// A request occupies a member if it changes the member itself, or transfers, writes or deletes
-/// data on its disks. A write to the cluster database alone occupies none, nor does a start or
-/// stop: both may be needed to end an outage or a pause.
+/// A request occupies a member if it changes the member itself, changes which instances it has, or
+/// copies data from or to its disks. A write to the cluster database alone occupies none, nor does
+/// a start, a stop, or the deletion of a volume or snapshot: they may be needed to end an outage.
 public record Footprint(List<Touch> touches) {
     public static final Footprint NONE = new Footprint(List.of());
 

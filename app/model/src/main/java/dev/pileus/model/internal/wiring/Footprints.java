@@ -78,11 +78,7 @@ public final class Footprints {
             case ArchiveRequest.Export _ -> inPlace(Right.BACKUPS);
             case ArchiveRequest.ImportVolume _ -> inPlace(CREATE);
             case ArchiveRequest.ImportInstance(_, _, _, var member) ->
-                    needs(CREATE)
-                            .on(
-                                    member.isEmpty()
-                                            ? image.server().environment().serverName()
-                                            : member);
+                    needs(CREATE).on(member.isEmpty() ? image.cluster().serverName() : member);
             case ConfigChange.OfMember _ -> needs(EDIT).on(subject.name());
             case ConfigChange _, ScheduleRequest _, AccessRequest.RestrictClient _ -> needs(EDIT);
             case DefinitionChange.Define _ -> needs(CREATE).on(everyMember());
@@ -128,7 +124,8 @@ public final class Footprints {
                             .on(target)
                             .on(livingMembers());
             case InstanceRequest.Rename _, InstanceRequest.Revert _ -> inPlace(EDIT);
-            case InstanceRequest.Snapshot _, InstanceRequest.DeleteSnapshot _ -> inPlace(SNAPSHOTS);
+            case InstanceRequest.Snapshot _ -> inPlace(SNAPSHOTS);
+            case InstanceRequest.DeleteSnapshot _ -> needs(SNAPSHOTS);
         };
     }
 
@@ -138,8 +135,11 @@ public final class Footprints {
             case VolumeRequest.Copy(_, _, _, var target) -> inPlace(CREATE).on(target);
             case VolumeRequest.Move(_, var target) -> inPlace(EDIT).on(target);
             case VolumeRequest.Resize _, VolumeRequest.Revert _ -> inPlace(EDIT);
-            case VolumeRequest.Snapshot _, VolumeRequest.DeleteSnapshot _ -> inPlace(SNAPSHOTS);
-            case VolumeRequest.Delete _ -> inPlace(DELETE);
+            case VolumeRequest.Snapshot _ -> inPlace(SNAPSHOTS);
+            case VolumeRequest.DeleteSnapshot _ -> needs(SNAPSHOTS);
+            case VolumeRequest.Delete _ -> needs(DELETE);
+            case VolumeRequest.Batch(var kind, _, _) when kind == VolumeChange.Kind.DELETE ->
+                    needs(DELETE);
             case VolumeRequest.Batch(var kind, _, var target) ->
                     inPlace(right(kind)).on(kind == VolumeChange.Kind.MOVE ? target : "");
             case VolumeRequest.Attach(_, var instance, _) -> edits(instance);

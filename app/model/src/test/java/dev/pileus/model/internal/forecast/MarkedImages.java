@@ -37,7 +37,12 @@ public final class MarkedImages {
                 image.certificates(),
                 image.unread(),
                 new ClusterDefinitions(
-                        old.pools(), old.networks(), List.of(), Map.of(), profiles, old.projects()),
+                        old.pools(),
+                        old.networks(),
+                        old.images(),
+                        old.holders(),
+                        profiles,
+                        old.projects()),
                 image.pending());
     }
 }

@@ -1,0 +1,104 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.certificates.CertificateChange;
+import dev.pileus.model.certificates.CertificateReplacement;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityPem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+
+/// At least one request of every kind, each with a plan that can run.
+final class RequestSamples {
+    /// The members that the samples of [ReleasedPlans] occupy, then the samples; all others occupy
+    /// none. The instance `web` is on m2; the other instances and the volumes are on m1.
+    private static final String OCCUPIED =
+            """
+            m1: group-create instance-rename member-add-to-group member-evacuate-stop
+            m1: volume-create volume-resize volume-revert volume-snapshot
+            m2: archive-export archive-import-instance archive-import-volume iso-upload
+            m2: config-of-member member-edit member-evacuate member-set-domain
+            m2: copy-publish copy-rebuild copy-to-pool copy-to-project
+            m2: instance-revert instance-snapshot
+            m3: instance-create
+            m4: member-restore
+            m1 m2: instance-delete volume-copy volume-move
+            m1 m3: group-edit
+            m2 m3: copy-from-snapshot instance-move
+            m1 m2 m3 m4: definition-define-network definition-define-pool member-remove
+            m1 m2 m3 m4: definition-delete-network definition-delete-storage-pool
+            """;
+
+    /// A request with the facts for its plan.
+    ///
+    /// @param heldMembers the members whose turn in a rolling maintenance refuses it
+    /// @param needsRight whether an identity without permissions is refused
+    record Sample(
+            String name,
+            Request request,
+            Facts facts,
+            Set<String> heldMembers,
+            boolean needsRight) {}
+
+    private RequestSamples() {}
+
+    /// Returns the samples, whose files lie in the folder.
+    static List<Sample> all(Path folder) throws IOException {
+        var all = new ArrayList<>(released(folder));
+        all.add(certificate());
+        return all;
+    }
+
+    private static List<Sample> released(Path folder) throws IOException {
+        var occupied = new HashMap<String, Set<String>>();
+        for (var line : OCCUPIED.lines().toList()) {
+            var parts = line.split(": ", 2);
+            for (var name : parts[1].split(" ", -1)) {
+                occupied.put(name, Set.of(parts[0].split(" ", -1)));
+            }
+        }
+        var context = ReleasedPlans.context("unix://" + folder.resolve("no-lab"));
+        var samples = new ArrayList<Sample>();
+        for (var file : List.of("requests.yaml", "requests-2.yaml")) {
+            var text =
+                    Files.readString(ReleasedPlans.INPUTS.resolve(file))
+                            .replaceAll("file: ([\\w.]+)", "file: '" + folder + "/$1'");
+            for (var entry : YamlReader.read(text).entries().entrySet()) {
+                var request = ReleasedPlans.request(entry.getValue());
+                samples.add(
+                        new Sample(
+                                entry.getKey(),
+                                Requests.of(request),
+                                Contexts.facts(ReleasedPlans.image(request), context),
+                                occupied.getOrDefault(entry.getKey(), Set.of()),
+                                true));
+            }
+        }
+        return samples;
+    }
+
+    private static Sample certificate() {
+        var image = SamplePlans.image(SamplePlans.scene());
+        var next = CertificateReplacement.generate(image, SamplePlans.CLOCK, new SecureRandom());
+        var before = Fingerprint.parse(image.server().environment().certificateFingerprint());
+        var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
+        return new Sample(
+                "cluster-replace-certificate",
+                Requests.of(new ClusterRequest.ReplaceCertificate(before, IdentityPem.of(next))),
+                Contexts.facts(image, PlanningContext.of("").withCertificateClient(client)),
+                Set.of("m1", "m2", "m3"),
+                true);
+    }
+}

@@ -1,0 +1,254 @@
+package dev.pileus.model.planfile;
+
+import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerCalls.Permission;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.forecast.MarkedImages;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.RefusedPlan;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sequel;
+import dev.pileus.model.internal.readback.FakeTimer;
+import dev.pileus.model.internal.state.IdentityView;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.RunProgress.Stage;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.planfile.RequestSamples.Sample;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Shows for every kind of request that it passes the guards, and reaches plan files and history.
+class RequestWalkTest {
+    @TempDir static Path folder;
+
+    private static List<Sample> samples = List.of();
+
+    @BeforeAll
+    static void createSamples() throws IOException {
+        samples = RequestSamples.all(folder);
+    }
+
+    @Test
+    void everyRequestIsRegisteredAndHasASample() throws Exception {
+        var kinds =
+                Stream.of(ChangeRequest.class, Request.class)
+                        .flatMap(RequestMapping::cases)
+                        .map(Class::getName)
+                        .toList();
+        var written =
+                classes().stream()
+                        .filter(one ->
+                                Request.class.isAssignableFrom(one)
+                                        || ChangeRequest.class.isAssignableFrom(one))
+                        .filter(one -> !one.isInterface() && one != Sequel.class)
+                        .map(Class::getName)
+                        .filter(name -> !name.startsWith(Requests.class.getName() + "$"));
+
+        assertThat(written).containsExactlyInAnyOrderElementsOf(kinds);
+        assertThat(samples).map(one -> kind(one.request()).getName()).containsAll(kinds);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aHeldMemberRefusesWhatOccupiesIt() {
+        return forEach(sample ->
+                assertThat(refusingMembers(sample.request(), sample))
+                        .containsExactlyInAnyOrderElementsOf(sample.heldMembers()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aMissingRightRefuses() {
+        return forEach(sample -> {
+            assertThat(isRefusedTo(Set.of(), sample.request(), sample))
+                    .isEqualTo(sample.needsRight());
+            assertThat(
+                            isRefusedTo(
+                                    Set.of(new Permission("server", "/1.0", "admin")),
+                                    sample.request(),
+                                    sample))
+                    .isFalse();
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> anUndoPassesTheSameGuards() {
+        return forEach(sample -> {
+            var request = sample.request();
+            var undo =
+                    Sequel.of(
+                            request.subject(),
+                            request.touches(sample.facts()),
+                            new FollowUp(FollowUp.UNDO, plan(sample)));
+
+            assertThat(refusingMembers(undo, sample))
+                    .containsExactlyInAnyOrderElementsOf(sample.heldMembers());
+            assertThat(isRefusedTo(Set.of(), undo, sample)).isEqualTo(sample.needsRight());
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aReadOnlyConnectionRefuses() {
+        return forEach(sample -> {
+            try (var connection = unanswered()) {
+                connection.mark(new ConnectionMark(ConnectionMark.Purpose.TEST, true));
+                var plan = plan(sample);
+
+                assertThatThrownBy(
+                                () -> PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan)))
+                        .isInstanceOfSatisfying(
+                                StepPlan.FailedException.class,
+                                refusal ->
+                                        assertThat(ENGLISH.text(refusal.words()))
+                                                .contains(ENGLISH.text("plan.readOnly")));
+            }
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> survivesAPlanFileUnlessItHoldsAPrivateKey() {
+        return forEach(sample -> {
+            if (kind(sample.request()) == ClusterRequest.ReplaceCertificate.class) {
+                assertThatThrownBy(() -> saved(sample)).isInstanceOf(PlanFileException.class);
+                return;
+            }
+            var file = folder.resolve(sample.name() + ".yaml");
+            PlanFormat.save(saved(sample), file);
+            var opened = PlanFormat.open(file);
+            var plan =
+                    new PlanApplication(opened, new AppliedPlans(folder, SamplePlans.CLOCK), false)
+                            .plan(sample.facts().image(), Contexts.of(sample.facts()), ENGLISH);
+
+            assertThat(Requests.of(opened.request())).isEqualTo(sample.request());
+            assertThat(plan.obstacles()).isEmpty();
+        });
+    }
+
+    /// The history learns of a success from the server's own events.
+    @TestFactory
+    Stream<DynamicTest> aFailedRunReachesTheHistory() {
+        return forEach(sample -> {
+            try (var connection = unanswered()) {
+                var events = new ArrayList<String>();
+                connection.workEvents().subscribe(event -> events.add(event.action()));
+                var plan = plan(sample);
+                var runner = PlanRunner.of(connection);
+
+                var failure =
+                        new FakeTimer()
+                                .during(() ->
+                                        catchThrowable(
+                                                () -> runner.runOrThrow(plan, Consent.to(plan))));
+
+                assertThat(failure)
+                        .isInstanceOfAny(
+                                ClientException.class,
+                                UncheckedIOException.class,
+                                StepPlan.FailedException.class);
+                assertThat(events).containsExactly("plan-failed");
+            }
+        });
+    }
+
+    /// Returns all classes of the model.
+    private static List<Class<?>> classes() throws Exception {
+        var root =
+                Path.of(Request.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var classes = new ArrayList<Class<?>>();
+        try (var files = Files.find(root, 20, (file, _) -> file.toString().endsWith(".class"))) {
+            for (var file : files.toList()) {
+                var name =
+                        root.relativize(file)
+                                .toString()
+                                .replaceAll("\\.class$", "")
+                                .replace(File.separatorChar, '.');
+                if (!name.endsWith("-info")) {
+                    classes.add(Class.forName(name, false, Request.class.getClassLoader()));
+                }
+            }
+        }
+        return classes;
+    }
+
+    private static Stream<DynamicTest> forEach(ThrowingConsumer<Sample> check) {
+        return DynamicTest.stream(samples.stream(), Sample::name, check);
+    }
+
+    private static Class<?> kind(Request request) {
+        var released = Requests.plannable(request);
+        return released instanceof ChangeRequest ? released.getClass() : request.getClass();
+    }
+
+    private static PlannedChange plan(Sample sample) {
+        var plan = Planner.plan(sample.request(), sample.facts());
+        assertThat(plan.obstacles()).map(one -> ENGLISH.text(one.sentences())).isEmpty();
+        return plan;
+    }
+
+    private static SavedPlan saved(Sample sample) throws PlanFileException {
+        var image = sample.facts().image();
+        return SavedPlan.of(
+                Requests.plannable(sample.request()),
+                image,
+                Contexts.of(sample.facts()),
+                PlannedCluster.of("prod", "https://m1:8443", image),
+                ENGLISH);
+    }
+
+    private static Stream<String> refusingMembers(Request request, Sample sample) {
+        var image = sample.facts().image();
+        return image.members().stream()
+                .map(MemberImage::name)
+                .filter(member -> {
+                    var turn = MarkedImages.turn(Stage.REBOOT, member, false, image.takenAt());
+                    return isRefused(request, sample, MarkedImages.locked(image, turn.config()));
+                });
+    }
+
+    private static boolean isRefusedTo(Set<Permission> granted, Request request, Sample sample) {
+        var image = Observations.add(sample.facts().image(), IdentityView.granting(granted));
+        return isRefused(request, sample, image);
+    }
+
+    private static boolean isRefused(Request request, Sample sample, ClusterImage image) {
+        return Planner.plan(request, sample.facts().at(image)) instanceof RefusedPlan;
+    }
+
+    /// Opens a connection to a socket that does not exist.
+    private static ClusterConnection unanswered() throws IOException {
+        var sources =
+                ReleasedPlans.context("unix://" + folder.resolve("none"))
+                        .imageSources()
+                        .orElseThrow();
+        return ((Opening.Opened) sources.connector().openUnanswered(sources.clusters().getFirst()))
+                .cluster();
+    }
+}
