@@ -62,7 +62,7 @@ final class QuorumReader {
         if (!now.holds() || !voter) {
             return new QuorumForecast(now, now, now, Optional.empty(), leadership);
         }
-        var successor = new VoterGuard(image, name).successor().map(MemberImage::name);
+        var successor = new VoterGuard(image, name).successor(true).map(MemberImage::name);
         var down = VoterCount.of(image, Set.of(name));
         if (!handsOver) {
             return new QuorumForecast(now, now, down.quorum(), successor, leadership);

@@ -96,14 +96,21 @@ public record RemovalForecast(
                 evacuation.map(RemovalForecast::staying).orElse(answers ? there : List.of()),
                 answers ? List.of() : there,
                 image.server().environment().serverName().equals(member),
-                image.members().size() > RoleForecast.LEAST_FOR_VOTERS
-                                || Quorum.of(image).voters() == 1
-                        ? QuorumReader.forecast(image, member, true).promoted()
-                        : Optional.empty(),
+                successor(image, member),
                 Quorum.of(image),
                 roles.afterwards(),
                 obstacles,
                 new InstancePrediction(image).rescuable(member));
+    }
+
+    private static Optional<String> successor(ClusterImage image, String member) {
+        var now = Quorum.of(image);
+        return image.member(member)
+                .filter(one -> one.member().isVoter() && now.holds())
+                .filter(_ ->
+                        image.members().size() > RoleForecast.LEAST_FOR_VOTERS || now.voters() == 1)
+                .flatMap(_ -> new VoterGuard(image, member).successor(false))
+                .map(MemberImage::name);
     }
 
     private static List<InstanceKey> staying(EvacuationPlan plan) {

@@ -51,7 +51,7 @@ record RoleForecast(ClusterImage image, String member, ServerRules rules) {
     private int promotable() {
         return (int)
                 new VoterGuard(image, member)
-                        .promotable()
+                        .promotable(false)
                         .filter(one -> !rules.guardsVoters() || !one.condition().inMaintenance())
                         .count();
     }

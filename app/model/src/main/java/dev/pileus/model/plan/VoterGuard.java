@@ -6,13 +6,15 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Checks whether the database can spare a voter: the other voters must still be a majority, or
 /// another member must be eligible for promotion. LXD 6.9 refuses evacuations by this rule; the
 /// console applies it to all servers.
+///
+/// The control-plane role of the member counts while it is evacuated or down. It does not count
+/// after a removal, nor in LXD's check before an evacuation.
 record VoterGuard(ClusterImage image, String member) {
     /// Once this many members have the control-plane role, only they may hold database roles.
     private static final int CONTROL_PLANE = 3;
@@ -34,31 +36,31 @@ record VoterGuard(ClusterImage image, String member) {
                 online >= voters.size() / 2 + 1
                         && online >= neededAfterwards
                         && online > 1
-                        && !successors().isEmpty();
+                        && successor(false).isPresent();
         return online - 1 >= neededAfterwards || replaceable;
     }
 
     /// Returns the member that would be promoted to replace the leaving voter. Prefers a stand-by
     /// to a spare, and then a member in the leaving voter's failure domain.
-    Optional<MemberImage> successor() {
+    ///
+    /// @param staysMember whether the voter is evacuated or down, and not removed
+    Optional<MemberImage> successor(boolean staysMember) {
         var domain = image.member(member).map(one -> one.member().failureDomain()).orElse("");
-        return successors().stream()
+        return promotable(staysMember)
+                .filter(VoterGuard::isUsable)
                 .min(
                         Comparator.comparing((MemberImage one) -> !one.member().isStandby())
                                 .thenComparing(
                                         one -> !one.member().failureDomain().equals(domain)));
     }
 
-    private List<MemberImage> successors() {
-        return promotable().filter(VoterGuard::isUsable).toList();
-    }
-
     /// Returns the other members that answer and whose roles allow a vote, those in maintenance
     /// included.
-    Stream<MemberImage> promotable() {
+    Stream<MemberImage> promotable(boolean staysMember) {
         var others = image.members().stream().filter(one -> !one.name().equals(member)).toList();
         boolean limited =
-                others.stream().filter(one -> isControlPlane(one.member())).count()
+                (staysMember ? image.members() : others)
+                                .stream().filter(one -> isControlPlane(one.member())).count()
                         >= CONTROL_PLANE;
         return others.stream()
                 .filter(one -> !one.member().isVoter())

@@ -54,6 +54,30 @@ class QuorumTest {
     }
 
     @Test
+    void aControlPlaneRoleCountsUntilItsMemberIsRemoved() {
+        var image =
+                Scene.of(Software.LXD_6_9, "m1", "m2", "m3", "m4")
+                        .member("m1", "roles", List.of("database-leader", "control-plane"))
+                        .member("m2", "roles", List.of("database-voter", "control-plane"))
+                        .member("m3", "roles", List.of("database-voter", "control-plane"))
+                        .member("m4", "roles", List.of())
+                        .image();
+
+        var evacuation = EvacuationPlan.of(image, "m2", EvacuationMode.AUTOMATIC);
+        assertThat(evacuation.canRun()).isTrue();
+        assertThat(evacuation.quorum().promoted()).isEmpty();
+        assertThat(QuorumReader.forecast(image, "m2", true))
+                .isEqualTo(evacuation.quorum())
+                .extracting(Quorum.QuorumForecast::afterwards)
+                .isEqualTo(new Quorum(State.NONE_TO_SPARE, 2, 2, 0));
+        assertThat(RaftOverview.of(image).successors()).isEmpty();
+
+        var removal = RemovalForecast.of(image, "m2", "");
+        assertThat(removal.successor()).contains("m4");
+        assertThat(removal.after()).isEqualTo(new Quorum(State.SAFE, 3, 3, 1));
+    }
+
+    @Test
     void admitsWhatItDoesNotKnow() {
         var silent = scene(Software.INCUS_6_0_4, 3).interrupted(new Trouble.NoAnswer("silence"));
 
