@@ -118,7 +118,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
                                             .filter(line -> line.startsWith("{"))
                                             .findFirst()
                                             .orElse(""));
-            if (reply.isDone() && tree.path(field).isObject()) {
+            if (reply.isDone() && tree.hasNonNull(field)) {
                 return tree;
             }
         } catch (JacksonException unreadable) {
@@ -156,6 +156,21 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
                                                 .collect(Collectors.joining(" ")))));
         var replies = ScriptReply.run(hosts, member, script.toString());
         return daemons.keySet().stream().map(kind -> ScriptReply.in(replies, kind)).toList();
+    }
+
+    /// Returns whether an active or standby manager runs besides those with these ids. Ceph has no
+    /// `ok-to-stop` for managers, and `node ls` does not tell which of them run.
+    ///
+    /// @throws HostShells.UnreachableException if Ceph does not answer
+    boolean hasManagerBesides(List<String> ids) {
+        var script = "say mgr timeout 18 %s mgr stat --format json".formatted(client);
+        var managers =
+                json(ScriptReply.in(ScriptReply.run(hosts, member, script), "mgr"), "available");
+        boolean active = managers.path("available").asBoolean(false);
+        if (active && !ids.contains(managers.path("active_name").asString(""))) {
+            return true;
+        }
+        return managers.path("num_standby").asInt(0) + (active ? 1 : 0) > ids.size();
     }
 
     /// Returns Ceph's health checks, without those that are muted and do not concern a recovery.

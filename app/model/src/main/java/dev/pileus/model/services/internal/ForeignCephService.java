@@ -17,12 +17,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Each Ceph that Pileus has not set up: MicroCeph, cephadm or packages. It is asked whether the
-/// OSDs, monitors and metadata servers that it lists under the host's name may stop.
+/// OSDs, monitors and metadata servers that it lists under the host's name may stop, and whether a
+/// manager runs elsewhere.
 record ForeignCephService() implements HostService {
     /// The exit codes with which `ok-to-stop` refuses: EAGAIN and EBUSY.
     private static final Set<Integer> REFUSALS = Set.of(11, 16);
 
-    private static final List<String> KINDS = List.of("osd", "mon", "mds");
+    private static final List<String> KINDS = List.of("osd", "mon", "mds", "mgr");
 
     private static final String HOST =
             """
@@ -75,7 +76,7 @@ record ForeignCephService() implements HostService {
                 ScriptReply.in(replies, "processes")
                         .output()
                         .lines()
-                        .filter(one -> one.matches(".*-(osd|mon|mds)|radosgw"))
+                        .filter(one -> one.matches(".*-(osd|mon|mds|mgr)|radosgw"))
                         .toList();
         var unlisted = new TreeSet<>(processes);
         var answers = new ArrayList<ServiceAnswer>();
@@ -137,7 +138,12 @@ record ForeignCephService() implements HostService {
         var answer =
                 ServiceAnswer.of(
                         State.YES, "services.ceph.spares", member, HostServices.names(names));
-        for (var reply : ceph.okToStop(daemons)) {
+        var stoppable = new LinkedHashMap<>(daemons);
+        var managers = stoppable.remove("mgr");
+        if (managers != null && !ceph.hasManagerBesides(managers)) {
+            answer = ServiceAnswer.of(State.INTERRUPTS, "services.ceph.lastManager", member);
+        }
+        for (var reply : ceph.okToStop(stoppable)) {
             if (REFUSALS.contains(reply.exitCode())) {
                 var why =
                         Stream.concat(

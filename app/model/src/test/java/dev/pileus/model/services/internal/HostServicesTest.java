@@ -78,6 +78,24 @@ class HostServicesTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true,a,0,INTERRUPTS", "true,a,1,YES", "true,b,0,YES", "false,'',1,INTERRUPTS"})
+    void cephNeedsAManagerOnAnotherHost(
+            boolean available, String active, int standbys, State expected) {
+        var stat =
+                "{\"epoch\":1,\"available\":%s,\"active_name\":\"%s\",\"num_standby\":%d}"
+                        .formatted(available, active, standbys);
+        var hosts =
+                RecordedHosts.answering((host, script) -> {
+                    if (script.contains("mgr stat")) {
+                        return RecordedHosts.output(RecordedHosts.reply("mgr", 0, stat));
+                    }
+                    return RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 0);
+                });
+
+        assertThat(HostServices.CEPH.ask(scene.image(), "m1", hosts).state()).isEqualTo(expected);
+    }
+
     private ClusterImage withUplinks(Map<String, Boolean> connected) {
         return Observations.add(
                 scene.image(),

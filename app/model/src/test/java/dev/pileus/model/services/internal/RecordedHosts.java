@@ -1,9 +1,11 @@
 package dev.pileus.model.services.internal;
 
+import dev.pileus.cloud.CephServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 
 /// Replies of hosts as Ceph 16.2.15 gave them, with other host names.
 public final class RecordedHosts {
@@ -28,7 +30,30 @@ public final class RecordedHosts {
                     reply("nodes1", 0, NODES),
                     reply("health", 0, health));
         }
-        return output(reply("osd", okToStop, okToStop == 16 ? BUSY : ""));
+        return output(
+                reply("osd", okToStop, okToStop == 16 ? BUSY : ""),
+                reply("mon", 0, ""),
+                reply("mds", 0, ""));
+    }
+
+    /// Returns hosts that answer each script with a function of the host's name and the script.
+    static HostShells answering(BinaryOperator<String> answers) {
+        return new HostShells() {
+            @Override
+            public String run(String member, String script) {
+                return answers.apply(member, script);
+            }
+
+            @Override
+            public String fill(String member, String template) {
+                return template;
+            }
+
+            @Override
+            public CephServices cephServices() {
+                throw new UnsupportedOperationException();
+            }
+        };
     }
 
     public static String output(String... replies) {
