@@ -46,7 +46,7 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
                 member.map(reader::instances).orElse(absent),
                 OwnWork.of(image).headline(),
                 reader.rivals(),
-                HostServices.without(image, List.of(name)),
+                HostServices.forReboot(image, List.of(name)),
                 member.isPresent() ? unread : List.of());
     }
 
@@ -145,8 +145,10 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             return Answer.NO;
         }
         var risks = StartRisk.in(plan);
-        if (!risks.isEmpty()) {
-            grounds.add(new Ground.Uncertain(risks.stream().map(StartRisk::doubt).toList()));
+        // An outage of a published service is named, and does not change the answer.
+        var named = Stream.concat(risks.stream(), StartRisk.outagesIn(plan).stream()).toList();
+        if (!named.isEmpty()) {
+            grounds.add(new Ground.Uncertain(named.stream().map(StartRisk::doubt).toList()));
         }
         var staying = which(plan, UserImpact.LEFT_RUNNING);
         var failing = which(plan, UserImpact.STOPPED_BY_FAILURE);

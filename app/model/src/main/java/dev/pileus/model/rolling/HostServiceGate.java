@@ -98,15 +98,17 @@ record HostServiceGate(RunContext context) {
                         image,
                         Names.ofMembers(waived),
                         context.cluster()::cephServices);
+        var asked =
+                Observations.add(
+                        image,
+                        hosts.ask(
+                                turn,
+                                service -> !service.equals(HostServices.MANAGED_CEPH),
+                                context.time()));
         var answers =
-                HostServices.without(
-                        Observations.add(
-                                image,
-                                hosts.ask(
-                                        turn,
-                                        service -> !service.equals(HostServices.MANAGED_CEPH),
-                                        context.time())),
-                        away);
+                run.request().job().reboots()
+                        ? HostServices.forReboot(asked, away)
+                        : HostServices.without(asked, away);
         answers.remove(HostServices.MANAGED_CEPH);
         return answers;
     }

@@ -9,6 +9,8 @@ import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.NoticeWords;
@@ -232,6 +234,13 @@ final class RollingPlanner {
                             Names.of(turn),
                             left.online(),
                             left.voters()));
+        }
+        var start =
+                HostServices.DAEMON_START.without(image, turn).filter(_ -> request.job().reboots());
+        if (start.filter(one -> one.state() == ServiceAnswer.State.NO).isPresent()) {
+            obstacles.add(start.get().ground());
+        } else {
+            start.ifPresent(one -> caution(one.ground(), Set.of()));
         }
         if (request.job().evacuates() && forecasts >= MOST_FORECASTS) {
             caution(Phrase.of("rollingrun.caution.unforeseen", forecasts), Set.of());

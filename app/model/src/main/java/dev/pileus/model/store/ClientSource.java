@@ -246,11 +246,13 @@ public final class ClientSource implements ClusterSource {
 
     @Override
     public long processId(String member, Duration timeout) {
-        var about =
-                explained(() -> withoutFailover(timeout).server().get(member))
-                        .value()
-                        .environment();
-        return about.serverName().equals(member) ? about.serverPid() : 0;
+        return describe(member, timeout).map(one -> one.environment().serverPid()).orElse(0L);
+    }
+
+    /// Asks a member about itself; empty if another member has answered in its place.
+    Optional<Server> describe(String member, Duration timeout) {
+        return Optional.of(explained(() -> withoutFailover(timeout).server().get(member)).value())
+                .filter(one -> one.environment().serverName().equals(member));
     }
 
     @Override

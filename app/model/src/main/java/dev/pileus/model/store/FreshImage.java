@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.login.internal.LoginProblem;
+import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
@@ -139,9 +140,10 @@ public final class FreshImage {
                         () -> ParallelReads.forEach(rest, PARTS_AT_ONCE, this::read),
                         () -> compareLeaders(listed));
         ParallelReads.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
-        var threshold = Readers.offlineThreshold(holder.image().server());
+        var threshold = HiddenOutages.threshold(holder.image().server());
         holder.change(draft -> {
             draft.members(members.images(listedAt, threshold));
+            members.publishSettings(draft);
             draft.read(Part.MEMBERS);
             probed.stream()
                     .flatMap(one -> load.undelivered(one.serverName()).stream())

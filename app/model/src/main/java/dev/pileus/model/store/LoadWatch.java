@@ -6,6 +6,7 @@ import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Resources;
+import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.client.login.internal.LoginProblem;
@@ -158,7 +159,9 @@ final class LoadWatch {
     /// @param critical whether to ping first, so that an unreachable member costs one timeout
     ///   instead of several
     void read(String name, boolean critical) {
-        if ((critical || book.isFailing(name)) && !ping(name)) {
+        boolean due =
+                source instanceof ClientSource && book.needsSettings(name, holder.time().instant());
+        if ((critical || due || book.isFailing(name)) && !ping(name)) {
             return;
         }
         try {
@@ -184,7 +187,7 @@ final class LoadWatch {
         var began = holder.time().instant();
         undelivered.remove(name);
         try {
-            restarts.process(name, source.processId(name, timeout));
+            restarts.process(name, processId(name));
             book.answered(name, holder.time().instant());
             return true;
         } catch (TroubleException failure) {
@@ -203,6 +206,16 @@ final class LoadWatch {
             }
             return false;
         }
+    }
+
+    /// Returns the process ID of a member's daemon, and keeps the settings from the same answer.
+    private long processId(String name) {
+        if (!(source instanceof ClientSource client)) {
+            return source.processId(name, timeout);
+        }
+        var server = client.describe(name, timeout);
+        book.configured(name, server.map(Server::config).orElse(Map.of()), holder.time().instant());
+        return server.map(one -> one.environment().serverPid()).orElse(0L);
     }
 
     /// Returns whether a failed ping counts against the target member; false for a failure between

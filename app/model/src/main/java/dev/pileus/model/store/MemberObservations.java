@@ -2,6 +2,7 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.state.MemberSettings;
 import dev.pileus.model.store.MemberImage.LoadSample;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.time.Duration;
@@ -23,6 +24,9 @@ final class MemberObservations {
     /// The age at which the cached member list counts as outdated. An age limit is needed because,
     /// without a quorum, the next read hangs for much longer before it fails.
     private static final Duration LIST_AGE = Duration.ofSeconds(12);
+
+    /// The age at which the settings of a member that is not pinged anyway are read again.
+    private static final Duration SETTINGS_AGE = Duration.ofMinutes(1);
 
     private final Map<String, Page> pages = new HashMap<>();
     private Instant listed = Instant.MIN;
@@ -52,6 +56,29 @@ final class MemberObservations {
 
     synchronized void loaded(String name, MemberLoad load, Instant at) {
         update(name, page -> page.loaded(load, at));
+    }
+
+    /// Stores the server settings with which a member has answered.
+    synchronized void configured(String name, Map<String, String> config, Instant at) {
+        update(
+                name,
+                page -> {
+                    page.settings = MemberSettings.own(config);
+                    page.configured = at;
+                });
+    }
+
+    synchronized boolean needsSettings(String name, Instant now) {
+        return pages.containsKey(name) && page(name).configured.isBefore(now.minus(SETTINGS_AGE));
+    }
+
+    /// Adds the members' own settings to an image, once any are known.
+    synchronized void publishSettings(ClusterImageDraft draft) {
+        var all = new HashMap<String, Map<String, String>>();
+        pages.forEach((name, page) -> all.put(name, page.settings));
+        if (!all.values().stream().allMatch(Map::isEmpty)) {
+            draft.observe(new MemberSettings(all));
+        }
     }
 
     /// Records that a request has reached a member.
@@ -145,6 +172,8 @@ final class MemberObservations {
         private final Deque<LoadSample> history = new ArrayDeque<>();
         private @Nullable MemberLoad load;
         private final MemberEvidence evidence = new MemberEvidence();
+        private Map<String, String> settings = Map.of();
+        private Instant configured = Instant.MIN;
         private Optional<String> named = Optional.empty();
         private Optional<String> otherLeader = Optional.empty();
 

@@ -1,7 +1,7 @@
 package dev.pileus.model.store;
 
-import dev.pileus.api.Server;
 import dev.pileus.model.internal.state.ApiObserver;
+import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.store.LiveCluster.LinkWatch;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -85,13 +85,14 @@ final class Readers implements AutoCloseable {
     }
 
     private void publishMembers(ClusterImageDraft draft) {
-        var threshold = offlineThreshold(holder.image().server());
+        var threshold = HiddenOutages.threshold(holder.image().server());
         var images = members.images(holder.time().instant(), threshold);
         if (images.stream().anyMatch(this::answersAgain)) {
             // A daemon raises and resolves its warnings when it starts, and no event reports that.
             ask(Part.WARNINGS);
         }
         draft.members(images);
+        members.publishSettings(draft);
     }
 
     private boolean answersAgain(MemberImage member) {
@@ -100,12 +101,6 @@ final class Readers implements AutoCloseable {
                         .member(member.name())
                         .filter(before -> before.reachability().hasFailed())
                         .isPresent();
-    }
-
-    /// Returns `cluster.offline_threshold`, or its default if it is unset or hidden.
-    static Duration offlineThreshold(Server server) {
-        var value = server.config().getOrDefault("cluster.offline_threshold", "");
-        return Duration.ofSeconds(value.matches("\\d{1,9}") ? Integer.parseInt(value) : 20);
     }
 
     private void addParts() {

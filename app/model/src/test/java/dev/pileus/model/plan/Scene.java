@@ -50,6 +50,7 @@ public final class Scene {
     private final List<Warning> warnings = new ArrayList<>();
     private Link link = new Link.Connected("https://m1:8443", true);
     private boolean clustered = true;
+    private String contact = "";
     private boolean restricted;
     private boolean showsAddresses;
     private final Map<String, Reachability> reachability = new HashMap<>();
@@ -210,6 +211,12 @@ public final class Scene {
         return this;
     }
 
+    public Scene connectedAt(String member, String endpoint) {
+        contact = member;
+        link = new Link.Connected(endpoint, true);
+        return this;
+    }
+
     public Scene interrupted(Trouble trouble) {
         link = new Link.Interrupted(trouble, Instant.EPOCH);
         return this;
@@ -219,6 +226,13 @@ public final class Scene {
     public Scene image(String fingerprint, String... members) {
         images.add(Json.mapper().convertValue(Map.of("fingerprint", fingerprint), Image.class));
         holders.put(fingerprint, List.of(members));
+        return this;
+    }
+
+    /// Adds an image as Incus 6 and LXD list it over the network, without the members that store
+    /// it.
+    public Scene unlocatedImage(String fingerprint) {
+        image(fingerprint).holders.clear();
         return this;
     }
 
@@ -299,9 +313,23 @@ public final class Scene {
         return this;
     }
 
+    public Scene bridge(String name, Map<String, String> config) {
+        networks.add(
+                Json.mapper()
+                        .convertValue(
+                                Map.of(
+                                        "name", name, "type", "bridge", "project", "default",
+                                        "config", config),
+                                Network.class));
+        return this;
+    }
+
     /// A restricted project that may use these cluster groups only.
     public Scene projectOn(String name, String groups) {
-        var config = Map.of("restricted", "true", "restricted.cluster.groups", groups);
+        return project(name, Map.of("restricted", "true", "restricted.cluster.groups", groups));
+    }
+
+    public Scene project(String name, Map<String, String> config) {
         projects.add(
                 Json.mapper().convertValue(Map.of("name", name, "config", config), Project.class));
         return this;
@@ -346,6 +374,8 @@ public final class Scene {
                                         Map.of(
                                                 "server",
                                                 software.server(),
+                                                "server_name",
+                                                contact,
                                                 "server_clustered",
                                                 restricted || showsAddresses)),
                         Server.class);

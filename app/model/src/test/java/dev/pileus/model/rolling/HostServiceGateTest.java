@@ -41,6 +41,16 @@ class HostServiceGateTest {
         assertThat(cluster.done(Step.REBOOT)).containsExactly("m4", "m5");
     }
 
+    @Test
+    void asksBeforeItEvacuatesAMemberThatMayNotStartAgain() {
+        cluster.extras = scene -> scene.bridge("br0", Map.of("ipv4.address", "10.77.0.1/24"));
+
+        var console = new FakeConsole(cluster, request);
+
+        assertThat(console.reason()).contains("whether its daemon starts again");
+        assertThat(cluster.done(Step.EVACUATE)).isEmpty();
+    }
+
     private void ceph(BooleanSupplier degraded) {
         cluster.extras = scene -> scene.pool("remote", "ceph");
         cluster.scripts =

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage)
         implements PlannedChange {
     public static PlannedChange evacuation(PlannedChange draft, ClusterImage image, String member) {
-        var answers = HostServices.objections(image, List.of(member));
+        var answers = HostServices.forReboot(image, List.of(member));
+        answers.values().removeIf(ServiceAnswer::isYes);
         return of(
                 draft,
                 answers,

@@ -22,6 +22,21 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.LXD;
     }
 
+    /// Returns whether an evacuation stops a member's networks, which stay down across restarts.
+    public boolean stopsNetworksInMaintenance() {
+        return server.product() == Product.INCUS;
+    }
+
+    /// Returns whether a daemon starts even if it cannot open a listener or mount its own volumes.
+    public boolean startsDespiteMemberKeys() {
+        return server.product() == Product.PILEUS;
+    }
+
+    /// Returns whether a removal copies a member's images whatever the number of replicas is.
+    public boolean savesImagesOnRemoval() {
+        return server.product() == Product.PILEUS;
+    }
+
     /// Returns whether an import writes the zeros of a block volume too.
     public boolean importsZeros() {
         return server.product() == Product.LXD;

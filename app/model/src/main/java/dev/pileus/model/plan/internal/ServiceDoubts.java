@@ -52,7 +52,9 @@ public final class ServiceDoubts {
     public static Optional<HostService> service(Doubt doubt) {
         return doubt instanceof Doubt.CephUnasked
                 ? Optional.of(HostServices.MANAGED_CEPH)
-                : HostServices.ALL.stream().filter(one -> doubt(one).equals(doubt)).findFirst();
+                : Stream.concat(HostServices.ALL.stream(), Stream.of(HostServices.DAEMON_START))
+                        .filter(one -> doubt(one).equals(doubt))
+                        .findFirst();
     }
 
     private static Doubt doubt(HostService service) {

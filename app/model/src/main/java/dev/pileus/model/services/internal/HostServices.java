@@ -22,6 +22,9 @@ public final class HostServices {
     public static final HostService OVN_GATEWAYS = new OvnGatewayService();
     public static final HostService OTHER = new OtherService();
 
+    /// Concerns a planned reboot only, not an outage or a removal, and so is not among [#ALL].
+    public static final HostService DAEMON_START = new DaemonStartService();
+
     public static final List<HostService> ALL =
             List.of(MANAGED_CEPH, CEPH, OVN_DATABASES, OVN_GATEWAYS, OTHER);
 
@@ -38,6 +41,14 @@ public final class HostServices {
             ALL.forEach(service ->
                     service.without(image, away).ifPresent(answer -> answers.put(service, answer)));
         }
+        return answers;
+    }
+
+    /// Returns the answers of [#without], and whether the members start again after a reboot.
+    public static Map<HostService, ServiceAnswer> forReboot(
+            ClusterImage image, Collection<String> away) {
+        var answers = without(image, away);
+        DAEMON_START.without(image, away).ifPresent(answer -> answers.put(DAEMON_START, answer));
         return answers;
     }
 
