@@ -2,7 +2,10 @@ package dev.pileus.command;
 
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.state.HiddenOutages;
+import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.status.DoubtTexts;
@@ -52,12 +55,35 @@ final class ClusterReading {
                 });
     }
 
+    /// Finds out whether members are dead whose status hides it, if the plan of a request may
+    /// depend on that. Takes up to the offline threshold. An outage that a run expects is not
+    /// waited for.
+    private static ClusterImage withOutages(
+            ConnectedCluster cluster, Invocation invocation, Plannable request, ClusterImage image)
+            throws InterruptedException {
+        var unsure = HiddenOutages.undated(image);
+        if (!(request instanceof MemberRequest || request instanceof InstanceRequest.Move)
+                || unsure.stream().allMatch(OwnWork.of(image)::expectsOutage)) {
+            return image;
+        }
+        invocation.warn(
+                Phrase.of(
+                        "members.outage.waiting",
+                        String.join(", ", unsure),
+                        HiddenOutages.threshold(image.server()).toSeconds()));
+        return HiddenOutages.await(
+                image,
+                pause -> {
+                    Thread.sleep(pause);
+                    return fresh(cluster, invocation);
+                });
+    }
+
     /// Adds what the services say about a member that the request takes away.
     static ClusterImage withServices(
-            ConnectedCluster cluster,
-            Invocation invocation,
-            Plannable request,
-            ClusterImage image) {
+            ConnectedCluster cluster, Invocation invocation, Plannable request, ClusterImage read)
+            throws InterruptedException {
+        var image = withOutages(cluster, invocation, request, read);
         boolean leaves =
                 request instanceof MemberRequest.Evacuate
                         || request instanceof MemberRequest.Remove;

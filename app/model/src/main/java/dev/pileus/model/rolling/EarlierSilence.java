@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
@@ -11,21 +12,7 @@ final class EarlierSilence {
 
     /// Returns `fresh` with the watched reachability of the members that fail in both images.
     static ClusterImage addTo(ClusterImage fresh, ClusterImage watched) {
-        var members = fresh.members().stream().map(member -> dated(member, watched)).toList();
-        return new ClusterImage(
-                fresh.takenAt(),
-                fresh.link(),
-                fresh.server(),
-                fresh.cluster(),
-                members,
-                fresh.groups(),
-                fresh.instances(),
-                fresh.operations(),
-                fresh.warnings(),
-                fresh.certificates(),
-                fresh.unread(),
-                fresh.definitions(),
-                fresh.pending());
+        return HiddenOutages.withMembers(fresh, member -> dated(member, watched));
     }
 
     private static MemberImage dated(MemberImage member, ClusterImage watched) {
