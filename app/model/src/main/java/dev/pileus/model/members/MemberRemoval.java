@@ -1,14 +1,14 @@
 package dev.pileus.model.members;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.actions.MaintenanceRun;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.members.RemovalConditions;
 import dev.pileus.model.join.JoinInstructions;
-import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.members.RemovalTasks.Carry;
+import dev.pileus.model.members.RemovalTasks.Evacuate;
+import dev.pileus.model.members.RemovalTasks.Remove;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.StockCommand;
@@ -21,7 +21,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,15 +88,22 @@ public record MemberRemoval(
             StockCommands commands,
             CephRemovalPlan ceph) {
         var definitions = image.definitions();
-        return new MemberRemoval(
-                RemovalForecast.of(image, member, commands.remote()),
-                volumes.map(all -> VolumeMove.of(image, member, all)).orElse(List.of()),
-                volumes.isPresent(),
+        var moves = volumes.map(all -> VolumeMove.of(image, member, all)).orElse(List.of());
+        var images =
                 definitions.images().stream()
                         .filter(one -> definitions.holders(one).equals(List.of(member)))
-                        .map(ImageTexts::name)
+                        .map(one ->
+                                ImageTexts.name(one).isEmpty()
+                                        ? one.fingerprint()
+                                        : ImageTexts.name(one))
                         .distinct()
-                        .toList(),
+                        .toList();
+        return new MemberRemoval(
+                new RemovalConditions(image, member, volumes.orElse(Map.of()))
+                        .addTo(RemovalForecast.of(image, member, commands.remote()), moves, images),
+                moves,
+                volumes.isPresent(),
+                images,
                 definitions.tellsHolders(),
                 commands,
                 ceph.about(image, member));
@@ -303,13 +309,13 @@ public record MemberRemoval(
                                 Phrase.of("members.remove.leave"),
                                 Phrase.of("members.remove.leave.effect"),
                                 leaveCommand(),
-                                new Remove(member, false))
+                                new Remove(member, false, removal.after()))
                         : new Step(
                                 member,
                                 Phrase.of("members.forget.leave"),
                                 Phrase.verbatim(""),
                                 leaveCommand(),
-                                new Remove(member, true)));
+                                new Remove(member, true, removal.after())));
         return steps;
     }
 
@@ -333,39 +339,5 @@ public record MemberRemoval(
                 Phrase.of("members.remove.volume"),
                 commands.moveVolume(volume, target),
                 new Carry(volume, target));
-    }
-
-    private record Carry(VolumeMove move, String target) implements Task {
-        private static final Duration TIMEOUT = Duration.ofHours(6);
-
-        @Override
-        public void run(ServerApi server) {
-            VolumeTransfer.move(server, move.pool(), move.volume(), target, TIMEOUT);
-        }
-    }
-
-    private record Evacuate(EvacuationPlan plan) implements Task {
-        @Override
-        public void run(ServerApi server) {
-            var result = new MaintenanceRun(server).carryOut(plan);
-            var headline = OutcomeTexts.headline(result);
-            boolean safe =
-                    result.isDone()
-                            && result.isChecked()
-                            && result.handled() == result.instances().size();
-            if (!safe) {
-                throw new FailedException(headline.sentences());
-            }
-            if (!result.isAsPlanned()) {
-                DIFFERENCES.get().accept(headline.detail());
-            }
-        }
-    }
-
-    private record Remove(String member, boolean force) implements Task {
-        @Override
-        public void run(ServerApi server) {
-            server.members().remove(member, force);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.members.RemovalObstacle;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.InstanceKey;
@@ -30,11 +31,27 @@ final class RemovalRemarks {
         var obstacles = new ArrayList<Remark>();
         removal.obstacles()
                 .forEach(obstacle ->
-                        obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle))));
+                        obstacles.add(
+                                RemovalObstacle.in(obstacle)
+                                        .map(RemovalObstacle::remark)
+                                        .orElseGet(() ->
+                                                new Remark(
+                                                        Tone.DANGER,
+                                                        CautionTexts.obstacle(obstacle)))));
+        obstacles.addAll(certainFailures());
         if (!removal.staying().isEmpty()) {
             obstacles.add(staying(removal.member(), removal.staying()));
         }
-        var kept = volumes.stream().filter(volume -> volume.target().isEmpty()).toList();
+        var explained =
+                removal.obstacles().stream()
+                        .flatMap(one -> RemovalObstacle.in(one).stream())
+                        .map(RemovalObstacle::subject)
+                        .toList();
+        var kept =
+                volumes.stream()
+                        .filter(volume ->
+                                volume.target().isEmpty() && !explained.contains(volume.title()))
+                        .toList();
         if (removal.answers() && !kept.isEmpty()) {
             obstacles.add(
                     new Remark(
@@ -54,6 +71,15 @@ final class RemovalRemarks {
         }
         obstacles.addAll(plan.ceph().obstacles());
         return obstacles;
+    }
+
+    /// Returns why the evacuation is certain to fail, which would end the removal halfway.
+    private List<Remark> certainFailures() {
+        return removal.evacuation().stream()
+                .flatMap(one -> StartRisk.in(one).stream())
+                .filter(StartRisk::isCertain)
+                .map(StartRisk::remark)
+                .toList();
     }
 
     /// Returns the obstacle that names the instances left on a member.
@@ -80,6 +106,7 @@ final class RemovalRemarks {
                                     ? MaintenanceTexts.cautions(one)
                                     : StartRisk.in(one).stream().map(StartRisk::remark).toList())
                     .ifPresent(cautions::addAll);
+            cautions.removeAll(certainFailures());
             if (removal.isContact()) {
                 cautions.add(
                         new Remark(
@@ -87,8 +114,7 @@ final class RemovalRemarks {
                                 Phrase.of("members.remove.contact", removal.member()),
                                 Phrase.of("members.remove.contact.detail")));
             }
-            onlyCopies().ifPresent(cautions::add);
-
+            onlyCopies().filter(_ -> removal.obstacles().isEmpty()).ifPresent(cautions::add);
         } else {
             if (!removal.rescuable().isEmpty()) {
                 cautions.add(

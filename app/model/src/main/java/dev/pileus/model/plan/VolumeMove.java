@@ -3,6 +3,8 @@ package dev.pileus.model.plan;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Server;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.MemberSettings;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -40,7 +42,8 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
                                         new VolumeMove(
                                                 pool,
                                                 volume,
-                                                chooseTarget(image, volume, volumes, moves)))));
+                                                chooseTarget(
+                                                        image, pool, volume, volumes, moves)))));
         return List.copyOf(moves);
     }
 
@@ -50,23 +53,34 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
     /// @param moves the moves planned so far
     private static Optional<String> chooseTarget(
             ClusterImage image,
+            String pool,
             StorageVolume volume,
             List<StorageVolume> volumes,
             List<VolumeMove> moves) {
         var instances = image.instancesByMember();
         var holders = holders(volume, volumes);
+        var pools = new Availability.Lookup(image);
         return image.members().stream()
                 .filter(_ -> isPossibleOn(image.server()))
-                .filter(_ -> volume.usedBy().isEmpty())
+                .filter(_ -> !isUsed(image, pool, volume))
                 .filter(_ -> !volume.type().equals(StorageVolume.BUCKET))
                 .filter(one -> one.condition() == MemberStatus.ONLINE && one.answers())
                 .map(MemberImage::name)
                 .filter(name -> !name.equals(volume.location()))
                 .filter(name -> !holders.contains(name))
+                .filter(name -> pools.ofPool(name, pool) != Availability.State.UNAVAILABLE)
                 .min(
                         Comparator.comparingLong((String name) -> given(name, moves))
                                 .thenComparingInt(
                                         name -> instances.getOrDefault(name, List.of()).size()));
+    }
+
+    /// A listing names the daemon as a user by the settings of the member that answers, not by
+    /// those of the member that has the volume.
+    private static boolean isUsed(ClusterImage image, String pool, StorageVolume volume) {
+        boolean known = MemberSettings.of(image, volume.location()).isPresent();
+        return MemberSettings.keyNaming(image, pool, volume).isPresent()
+                || volume.usedBy().stream().anyMatch(user -> !known || !user.equals("/1.0"));
     }
 
     private static long given(String member, List<VolumeMove> moves) {

@@ -76,6 +76,19 @@ class CephMemberPlansTest {
                 .collect(Collectors.joining("\n"));
     }
 
+    /// Lets the server list the other members, all as voters.
+    private void listWithoutTheMember() {
+        scene.member("m4", "roles", List.of("database"));
+        var rest =
+                scene.image().members().stream()
+                        .map(MemberImage::member)
+                        .filter(one -> !one.serverName().equals("m2"))
+                        .toList();
+        server.forgets("GET /1.0/cluster/members")
+                .answers("GET /1.0/cluster", "{\"enabled\":true}")
+                .answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(rest));
+    }
+
     private String run(PlannedChange plan) {
         var progress =
                 new PlannedChange.Progress() {
@@ -86,7 +99,9 @@ class CephMemberPlansTest {
 
                     @Override
                     public void tell(Object row, PlanSheet.State state) {
-                        // not checked
+                        if (writes().stream().anyMatch(one -> one.startsWith("DELETE " + MEMBER))) {
+                            listWithoutTheMember();
+                        }
                     }
 
                     @Override

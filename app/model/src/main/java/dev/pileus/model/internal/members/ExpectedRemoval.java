@@ -1,0 +1,47 @@
+package dev.pileus.model.internal.members;
+
+import dev.pileus.model.internal.expected.ExpectedVotes;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+
+/// Expects that a member has left its cluster, and then the votes as forecast.
+public record ExpectedRemoval(String member, Quorum forecast) implements Postcondition {
+    @Override
+    public Phrase expected() {
+        return Phrase.of("members.remove.expected", member);
+    }
+
+    /// Covers an election and two heartbeats at the default threshold.
+    @Override
+    public Duration timeout() {
+        return Duration.ofSeconds(40);
+    }
+
+    @Override
+    public Finding check(Reading now) {
+        // A console on the removed member's unix socket reaches only that server.
+        if (!now.server().cluster().get().enabled()) {
+            return Finding.noted(Phrase.of("members.remove.expected.alone", member));
+        }
+        if (now.server().members().list().stream()
+                .anyMatch(one -> one.serverName().equals(member))) {
+            return Finding.differs(
+                            Phrase.of("members.remove.listed", member),
+                            Phrase.of("members.remove.listed.remedy"))
+                    .soFar();
+        }
+        if (!forecast.holds()) {
+            return Finding.holds();
+        }
+        var votes = new ExpectedVotes(forecast);
+        var found = votes.check(now);
+        return found.kind() == Finding.Kind.HOLDS
+                ? Finding.holds(new Phrase.Joined(" ", List.of(expected(), votes.expected())))
+                : found;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.pileus.model.members;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.actions.MaintenanceRun;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.VolumeTransfer;
+import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.expected.ExpectedMaintenance;
+import dev.pileus.model.internal.members.ExpectedRemoval;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+
+/// The steps of a [MemberRemoval] that do not concern Ceph.
+final class RemovalTasks {
+    private RemovalTasks() {}
+
+    record Carry(VolumeMove move, String target) implements Task {
+        private static final Duration TIMEOUT = Duration.ofHours(6);
+
+        @Override
+        public void run(ServerApi server) {
+            VolumeTransfer.move(server, move.pool(), move.volume(), target, TIMEOUT);
+        }
+    }
+
+    record Evacuate(EvacuationPlan plan) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            var readBack = ReadBack.current();
+            var announced = MaintenancePlan.announcedIn(MaintenanceTexts.cautions(plan));
+            // The member's status and the votes change again with the removal.
+            var expected =
+                    readBack.withBaselines(
+                            ExpectedMaintenance.of(plan, () -> Duration.ZERO, announced).stream()
+                                    .filter(ExpectedInstance.class::isInstance)
+                                    .toList());
+            var result = new MaintenanceRun(server).carryOut(plan);
+            var headline = OutcomeTexts.headline(result);
+            boolean safe =
+                    result.isDone()
+                            && result.isChecked()
+                            && result.handled() == result.instances().size();
+            if (!safe) {
+                throw new FailedException(headline.sentences());
+            }
+            readBack.expect(expected);
+            // The instances can still return to the member, which its removal would prevent.
+            if (!readBack.confirm().isAsPlanned()) {
+                throw new FailedException(Phrase.of("members.remove.unconfirmed", plan.member()));
+            }
+        }
+    }
+
+    record Remove(String member, boolean force, Quorum after) implements Task, Expecting {
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(new ExpectedRemoval(member, after));
+        }
+
+        @Override
+        public void run(ServerApi server) {
+            server.members().remove(member, force);
+        }
+    }
+}
