@@ -38,17 +38,6 @@ public enum Screens {
         return load(messages, type -> type.cast(controller));
     }
 
-    /// Loads a static FXML file, which has no controller.
-    ///
-    /// @throws UncheckedIOException if the file cannot be loaded
-    public Parent open(Messages messages) {
-        return load(
-                messages,
-                type -> {
-                    throw new IllegalStateException(resource() + " wants a " + type);
-                });
-    }
-
     private Parent load(Messages messages, Callback<Class<?>, Object> controllers) {
         var loader = new FXMLLoader(Screens.class.getResource(resource()), messages.bundle());
         loader.setControllerFactory(controllers);

@@ -56,7 +56,7 @@ final class Multipart {
         for (var part : parts) {
             var path = folder.resolve(PART + files.size());
             part.writeTo(path);
-            files.add(new UploadedFile(text(part.getName()), text(part.getFileName()), path));
+            files.add(new UploadedFile(text(part.getName()), path));
         }
         return files;
     }

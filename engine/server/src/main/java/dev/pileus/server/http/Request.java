@@ -376,6 +376,5 @@ public final class Request {
     /// A part of a `multipart/form-data` request, stored in a file.
     ///
     /// @param part the part's name
-    /// @param filename the file name given by the client, or empty if none
-    public record UploadedFile(String part, String filename, Path path) {}
+    public record UploadedFile(String part, Path path) {}
 }

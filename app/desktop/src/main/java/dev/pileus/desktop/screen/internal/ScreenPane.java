@@ -11,8 +11,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javafx.collections.ObservableList;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -51,11 +49,6 @@ public final class ScreenPane extends BorderPane {
         setTop(toolbar.bar());
         setCenter(Widgets.styled(new StackPane(viewport, notice), "screen-frame"));
         setBottom(toolbar.status());
-    }
-
-    /// Returns the controls of the toolbar, to which the owner may add its own.
-    public ObservableList<Node> tools() {
-        return toolbar.bar().getChildren();
     }
 
     /// Starts a session in place of the current one.

@@ -10,7 +10,6 @@ import dev.pileus.domain.instances.InstanceNames;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.instances.creation.ImageSource.BaseImage;
 import dev.pileus.domain.instances.rules.NicNames;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.options.SnapshotSchedule;
@@ -102,7 +101,7 @@ public final class InstanceDraftFactory {
                 Optional.ofNullable(wanted.profiles())
                         .orElse(image.profiles().isEmpty() ? DEFAULT_PROFILES : image.profiles());
         var own = own(wanted, image.architecture(), config, wanted.devices(), profiles);
-        return new InstanceDraft(name, own, Optional.of(image), Optional.empty(), "");
+        return new InstanceDraft(name, own, Optional.empty());
     }
 
     static ApiException unknownImage(InstanceSource source) {
@@ -117,7 +116,7 @@ public final class InstanceDraftFactory {
         var word = wanted.architecture().isEmpty() ? best : wanted.architecture();
         var profiles = Optional.ofNullable(wanted.profiles()).orElse(DEFAULT_PROFILES);
         var own = own(wanted, word, wanted.config(), wanted.devices(), profiles);
-        return new InstanceDraft(name, own, Optional.empty(), Optional.empty(), "");
+        return new InstanceDraft(name, own, Optional.empty());
     }
 
     /// Drafts a copy, which inherits from its source whatever the request does not override.
@@ -150,7 +149,7 @@ public final class InstanceDraftFactory {
         devices.putAll(wanted.devices());
         var profiles = Optional.ofNullable(wanted.profiles()).orElse(model.profiles());
         var own = own(wanted, model.architecture(), config, devices, profiles);
-        return new InstanceDraft(name, own, Optional.empty(), Optional.of(original), snapshot);
+        return new InstanceDraft(name, own, Optional.of(original));
     }
 
     private InstanceUpdate own(
@@ -176,15 +175,8 @@ public final class InstanceDraftFactory {
 
     /// A requested instance that is fully resolved except for its member.
     ///
-    /// @param image the source image, if any
     /// @param copied the source instance, if this is a copy
-    /// @param snapshot the name of the snapshot to copy; empty to copy the instance itself
-    record InstanceDraft(
-            String name,
-            InstanceUpdate own,
-            Optional<BaseImage> image,
-            Optional<StoredInstance> copied,
-            String snapshot) {}
+    record InstanceDraft(String name, InstanceUpdate own, Optional<StoredInstance> copied) {}
 
     /// Generates instance names from an adjective, a cloud type and a number.
     private static final class RandomNames {

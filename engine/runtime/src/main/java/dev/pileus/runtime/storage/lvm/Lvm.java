@@ -21,7 +21,7 @@ final class Lvm {
     private Lvm() {}
 
     /// A volume group. Sizes are in bytes.
-    record Group(String name, long size, long free, Set<String> tags) {}
+    record Group(long size, long free, Set<String> tags) {}
 
     /// A logical volume. Sizes are in bytes.
     ///
@@ -40,9 +40,7 @@ final class Lvm {
     static Optional<Group> group(String name) {
         return report("vgs", "vg_name,vg_size,vg_free,vg_tags").stream()
                 .filter(row -> row[0].equals(name))
-                .map(row ->
-                        new Group(
-                                name, Long.parseLong(row[1]), Long.parseLong(row[2]), tags(row[3])))
+                .map(row -> new Group(Long.parseLong(row[1]), Long.parseLong(row[2]), tags(row[3])))
                 .findFirst();
     }
 
