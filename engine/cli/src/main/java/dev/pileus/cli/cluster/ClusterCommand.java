@@ -5,7 +5,6 @@ import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.base.MemberOption;
 import dev.pileus.cli.base.Terminal;
 import dev.pileus.cli.base.TextTable;
-import dev.pileus.client.ClientException;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.RaftRole;
 import java.util.List;
@@ -90,8 +89,6 @@ public final class ClusterCommand {
                 member.members().list();
                 confirm();
                 member.internal().delete("cluster", "raft-node", address);
-            } catch (ClientException e) {
-                throw CommandException.of(e);
             }
         }
 

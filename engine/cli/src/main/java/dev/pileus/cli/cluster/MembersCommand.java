@@ -4,7 +4,6 @@ import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.MemberOption;
 import dev.pileus.cli.base.Terminal;
 import dev.pileus.cli.base.TextTable;
-import dev.pileus.client.ClientException;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -40,8 +39,6 @@ final class MembersCommand {
                                 .toList();
                 console.print(
                         new TextTable(List.of("NAME", "ROLES", "STATUS", "MESSAGE"), rows).text());
-            } catch (ClientException e) {
-                throw CommandException.of(e);
             }
         }
     }
@@ -80,8 +77,6 @@ final class MembersCommand {
                 server.members().get(name);
                 confirm();
                 server.members().remove(name, force);
-            } catch (ClientException e) {
-                throw CommandException.of(e);
             }
         }
 

@@ -4,7 +4,6 @@ import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.MemberOption;
 import dev.pileus.cli.base.Terminal;
 import dev.pileus.cli.sql.SqlFormat.SqlAnswer;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -48,8 +47,6 @@ public final class SqlCommand implements Runnable {
         }
         try (var member = directory.open()) {
             console.print(answer(member));
-        } catch (ClientException e) {
-            throw CommandException.of(e);
         }
     }
 
