@@ -60,7 +60,6 @@ public final class BtrfsDirectory implements AutoCloseable {
 
     private static final long MAGIC = 0x9123683EL;
     private static final int O_NONBLOCK_CLOEXEC = 04000 | 02000000;
-    private static final int AT_REMOVEDIR = 0x200;
 
     private final Descriptor directory;
 
@@ -208,8 +207,8 @@ public final class BtrfsDirectory implements AutoCloseable {
 
     /// Removes an empty directory from this one.
     public void removeDirectory(byte[] name) throws IOException {
-        directory.whileOpen(
-                arena -> Libc.UNLINKAT.call(directory.number(), text(name, arena), AT_REMOVEDIR));
+        directory.whileOpen(arena ->
+                Libc.UNLINKAT.call(directory.number(), text(name, arena), Fcntl.AT_REMOVEDIR));
     }
 
     /// Returns whether the subvolume whose root this is cannot be written to.

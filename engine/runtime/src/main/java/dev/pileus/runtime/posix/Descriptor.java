@@ -6,6 +6,7 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
@@ -20,11 +21,9 @@ public final class Descriptor implements AutoCloseable {
     /// Number of bytes that a writable pipe accepts without blocking (`PIPE_BUF`).
     static final int ROOM = 4096;
 
-    private static final int O_WRONLY = 1;
-    private static final int O_NONBLOCK = 04000;
-    private static final int O_CLOEXEC = 02000000;
-
     private static final int F_DUPFD_CLOEXEC = 1030;
+    private static final long LONGEST_LINK = 4096;
+    private static final int LISTING = 1 << 15;
     private static final short READABLE = 1;
     private static final short WRITABLE = 4;
 
@@ -69,7 +68,9 @@ public final class Descriptor implements AutoCloseable {
                 whileOpen(arena ->
                         Libc.OPEN.call(
                                 arena.allocateFrom(path().toString()),
-                                O_NONBLOCK | O_CLOEXEC | (writing ? O_WRONLY : 0))));
+                                Fcntl.O_NONBLOCK
+                                        | Fcntl.O_CLOEXEC
+                                        | (writing ? Fcntl.O_WRONLY : 0))));
     }
 
     /// Waits up to the given milliseconds for data to read, or for the other end to close.
@@ -110,6 +111,43 @@ public final class Descriptor implements AutoCloseable {
                     return Libc.WRITE.call(number, copy, copy.byteSize());
                 });
         bytes.position(bytes.position() + Math.toIntExact(written));
+    }
+
+    /// Returns the target of this symbolic link, which was opened without following it.
+    String target(Charset charset) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var text = arena.allocate(LONGEST_LINK + 1);
+            whileOpen(
+                    _ -> Libc.READLINKAT.call(number, arena.allocateFrom(""), text, LONGEST_LINK));
+            return text.getString(0, charset);
+        }
+    }
+
+    /// Sets the owner and group to host IDs, without following a symbolic link.
+    void setOwner(int uid, int gid) throws IOException {
+        whileOpen(arena ->
+                Libc.FCHOWNAT.call(number, arena.allocateFrom(""), uid, gid, Fcntl.AT_EMPTY_PATH));
+    }
+
+    /// Reports the names in this directory, which was opened for reading, without `.` and `..`.
+    void list(Charset charset, NameConsumer names) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var buffer = arena.allocate(LISTING, Long.BYTES);
+            long length;
+            while ((length = Libc.GETDENTS64.call(number, buffer, buffer.byteSize())) > 0) {
+                for (var at = 0L; at < length; ) {
+                    var name = buffer.getString(at + 19, charset);
+                    if (!name.equals(".") && !name.equals("..")) {
+                        names.accept(name);
+                    }
+                    at += Short.toUnsignedInt(buffer.get(ValueLayout.JAVA_SHORT, at + 16));
+                }
+            }
+        }
+    }
+
+    interface NameConsumer {
+        void accept(String name) throws IOException;
     }
 
     /// Runs a call while the descriptor cannot be closed, and retries it on `EINTR`.

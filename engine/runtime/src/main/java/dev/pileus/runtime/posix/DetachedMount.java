@@ -15,10 +15,6 @@ final class DetachedMount {
 
     private static final long OPEN_TREE = 428;
     private static final long MOUNT_SETATTR = 442;
-    private static final int AT_FDCWD = -100;
-    private static final int AT_EMPTY_PATH = 0x1000;
-    private static final int AT_RECURSIVE = 0x8000;
-    private static final int O_CLOEXEC = 02000000;
     private static final int OPEN_TREE_CLONE = 1;
     private static final long MS_PRIVATE = 1 << 18;
 
@@ -67,14 +63,14 @@ final class DetachedMount {
     /// Clones the mount at a path in the current thread's mount namespace, with its attributes.
     static Descriptor at(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            return new Descriptor(copy(arena, AT_FDCWD, place));
+            return new Descriptor(copy(arena, Fcntl.AT_FDCWD, place));
         }
     }
 
     /// Makes the mounts below a path private, so that this thread's later mounts do not propagate.
     static void isolate(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            change(arena, AT_FDCWD, place, 0, 0, 0);
+            change(arena, Fcntl.AT_FDCWD, place, 0, 0, 0);
         }
     }
 
@@ -83,7 +79,7 @@ final class DetachedMount {
                 OPEN_TREE,
                 from,
                 arena.allocateFrom(path),
-                OPEN_TREE_CLONE | O_CLOEXEC | AT_RECURSIVE | AT_EMPTY_PATH);
+                OPEN_TREE_CLONE | Fcntl.O_CLOEXEC | Fcntl.AT_RECURSIVE | Fcntl.AT_EMPTY_PATH);
     }
 
     private static long change(
@@ -98,7 +94,7 @@ final class DetachedMount {
                 MOUNT_SETATTR,
                 from,
                 arena.allocateFrom(path),
-                AT_EMPTY_PATH | AT_RECURSIVE,
+                Fcntl.AT_EMPTY_PATH | Fcntl.AT_RECURSIVE,
                 wanted,
                 wanted.byteSize());
     }

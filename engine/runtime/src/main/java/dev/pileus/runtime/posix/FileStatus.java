@@ -13,7 +13,6 @@ import java.time.Instant;
 /// @param size in bytes
 public record FileStatus(
         int mode, long uid, long gid, long size, Instant accessed, Instant modified) {
-    private static final int AT_EMPTY_PATH = 0x1000;
     private static final int BASIC = 0x7ff;
     private static final int WITH_MOUNT = 0x1000;
     private static final int KIND = 0170000;
@@ -67,7 +66,7 @@ public record FileStatus(
                 Libc.STATX.call(
                         found.number(),
                         inner.allocateFrom(""),
-                        AT_EMPTY_PATH,
+                        Fcntl.AT_EMPTY_PATH,
                         BASIC | WITH_MOUNT,
                         status));
         return status;

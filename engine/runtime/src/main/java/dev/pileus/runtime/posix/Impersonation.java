@@ -16,8 +16,6 @@ import java.util.function.Predicate;
 public final class Impersonation {
     private static final int CAPABILITY_VERSION_3 = 0x2008_0522;
     private static final int W_OK = 2;
-    private static final int AT_EACCESS = 0x200;
-    private static final int AT_EMPTY_PATH = 0x1000;
 
     private final SuspendedThread caller;
     private final ThreadCredentials credentials;
@@ -94,9 +92,7 @@ public final class Impersonation {
                                 Libc.OPENAT.call(
                                         directory.number(),
                                         text(arena, name),
-                                        RootDirectory.O_PATH
-                                                | RootDirectory.O_NOFOLLOW
-                                                | RootDirectory.O_CLOEXEC)));
+                                        Fcntl.O_PATH | Fcntl.O_NOFOLLOW | Fcntl.O_CLOEXEC)));
     }
 
     /// Creates a device node, with the host's `CAP_MKNOD` as the only added right.
@@ -126,7 +122,10 @@ public final class Impersonation {
                 0,
                 arena ->
                         Libc.FACCESSAT.call(
-                                file.number(), text(arena, ""), W_OK, AT_EACCESS | AT_EMPTY_PATH));
+                                file.number(),
+                                text(arena, ""),
+                                W_OK,
+                                Fcntl.AT_EACCESS | Fcntl.AT_EMPTY_PATH));
         caller.requireWaiting();
         call(
                 file,

@@ -13,8 +13,6 @@ import java.util.concurrent.CompletionException;
 public final class MountView implements AutoCloseable {
     private static final long MOVE_MOUNT = 429;
 
-    private static final int AT_FDCWD = -100;
-    private static final int O_CLOEXEC = 02000000;
     private static final int MOVE_MOUNT_F_EMPTY_PATH = 4;
     private static final int MNT_DETACH = 2;
     static final int CLONE_FS = 0x200;
@@ -76,7 +74,7 @@ public final class MountView implements AutoCloseable {
                 MOVE_MOUNT,
                 mount.number(),
                 arena.allocateFrom(""),
-                AT_FDCWD,
+                Fcntl.AT_FDCWD,
                 arena.allocateFrom(place),
                 MOVE_MOUNT_F_EMPTY_PATH);
     }
@@ -108,7 +106,8 @@ public final class MountView implements AutoCloseable {
 
     static Descriptor open(Path path) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            return new Descriptor(Libc.OPEN.call(arena.allocateFrom(path.toString()), O_CLOEXEC));
+            return new Descriptor(
+                    Libc.OPEN.call(arena.allocateFrom(path.toString()), Fcntl.O_CLOEXEC));
         }
     }
 

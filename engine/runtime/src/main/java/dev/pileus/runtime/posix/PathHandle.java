@@ -17,23 +17,9 @@ import java.util.function.Consumer;
 /// Names are the kernel's bytes, one per character (ISO 8859-1), since they need not be UTF-8. The
 /// calls block, and belong on a platform thread.
 public final class PathHandle implements AutoCloseable {
-    private static final int AT_FDCWD = -100;
-    static final int AT_SYMLINK_NOFOLLOW = 0x100;
-    private static final int AT_REMOVEDIR = 0x200;
-    private static final int AT_EMPTY_PATH = 0x1000;
     static final int STATX_BASIC_STATS = 0x7ff;
 
-    private static final int O_RDONLY = 0;
-    private static final int O_WRONLY = 1;
-    private static final int O_NOATIME = 01000000;
-    private static final int O_CLOEXEC = 02000000;
-    private static final int O_PATH = 010000000;
-    private static final int O_NOFOLLOW =
-            System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
-
-    private static final int LONGEST_LINK = 4096;
     private static final int LONGEST_NAME = 255;
-    private static final int LISTING = 1 << 15;
 
     private final Descriptor file;
 
@@ -45,13 +31,14 @@ public final class PathHandle implements AutoCloseable {
     public static PathHandle at(Path folder) throws IOException {
         try (var arena = Arena.ofConfined()) {
             var path = arena.allocateFrom(folder.toString());
-            return new PathHandle(new Descriptor(Libc.OPEN.call(path, O_PATH | O_CLOEXEC)));
+            return new PathHandle(
+                    new Descriptor(Libc.OPEN.call(path, Fcntl.O_PATH | Fcntl.O_CLOEXEC)));
         }
     }
 
     /// Opens an entry of this directory.
     public PathHandle child(String name) throws IOException {
-        var flags = O_PATH | O_NOFOLLOW | O_CLOEXEC;
+        var flags = Fcntl.O_PATH | Fcntl.O_NOFOLLOW | Fcntl.O_CLOEXEC;
         var opened =
                 file.whileOpen(arena -> Libc.OPENAT.call(file.number(), entry(arena, name), flags));
         return new PathHandle(new Descriptor(opened));
@@ -59,14 +46,14 @@ public final class PathHandle implements AutoCloseable {
 
     public EntryStatus status() throws IOException {
         try (var arena = Arena.ofConfined()) {
-            return status(arena, arena.allocateFrom(""), AT_EMPTY_PATH);
+            return status(arena, arena.allocateFrom(""), Fcntl.AT_EMPTY_PATH);
         }
     }
 
     /// Returns the status of an entry of this directory; empty if there is none.
     public Optional<EntryStatus> status(String name) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            return Optional.of(status(arena, entry(arena, name), AT_SYMLINK_NOFOLLOW));
+            return Optional.of(status(arena, entry(arena, name), Fcntl.AT_SYMLINK_NOFOLLOW));
         } catch (ErrnoException e) {
             if (e.errno() == ErrnoException.ENOENT) {
                 return Optional.empty();
@@ -83,20 +70,8 @@ public final class PathHandle implements AutoCloseable {
 
     /// Reports the names in this directory in any order; none if it has been deleted.
     public void list(Consumer<String> names) throws IOException {
-        try (var opened = open(O_RDONLY);
-                var arena = Arena.ofConfined()) {
-            var buffer = arena.allocate(LISTING, Long.BYTES);
-            long length;
-            while ((length = Libc.GETDENTS64.call(opened.number(), buffer, buffer.byteSize()))
-                    > 0) {
-                for (var at = 0L; at < length; ) {
-                    var name = buffer.getString(at + 19, ISO_8859_1);
-                    if (!name.equals(".") && !name.equals("..")) {
-                        names.accept(name);
-                    }
-                    at += Short.toUnsignedInt(buffer.get(ValueLayout.JAVA_SHORT, at + 16));
-                }
-            }
+        try (var opened = open(Fcntl.O_RDONLY)) {
+            opened.list(ISO_8859_1, names::accept);
         } catch (ErrnoException e) {
             if (e.errno() != ErrnoException.ENOENT) {
                 throw e;
@@ -106,26 +81,22 @@ public final class PathHandle implements AutoCloseable {
 
     /// Returns the target of this symbolic link.
     public String target() throws IOException {
-        try (var arena = Arena.ofConfined()) {
-            var text = arena.allocate(LONGEST_LINK + 1);
-            Libc.READLINKAT.call(file.number(), arena.allocateFrom(""), text, (long) LONGEST_LINK);
-            return text.getString(0, ISO_8859_1);
-        }
+        return file.target(ISO_8859_1);
     }
 
     /// Opens this regular file for reading, without changing its access time.
     public FileContent reading() throws IOException {
-        return new FileContent(open(O_RDONLY));
+        return new FileContent(open(Fcntl.O_RDONLY));
     }
 
     /// Opens this regular file for writing.
     public FileContent writing() throws IOException {
-        return new FileContent(open(O_WRONLY));
+        return new FileContent(open(Fcntl.O_WRONLY));
     }
 
     private Descriptor open(int access) throws IOException {
         try {
-            return reopen(access | O_NOATIME);
+            return reopen(access | Fcntl.O_NOATIME);
         } catch (ErrnoException e) {
             if (e.errno() != ErrnoException.EPERM) {
                 throw e;
@@ -137,7 +108,7 @@ public final class PathHandle implements AutoCloseable {
 
     private Descriptor reopen(int flags) throws IOException {
         return new Descriptor(
-                file.whileOpen(arena -> Libc.OPEN.call(path(arena), flags | O_CLOEXEC)));
+                file.whileOpen(arena -> Libc.OPEN.call(path(arena), flags | Fcntl.O_CLOEXEC)));
     }
 
     public ExtendedAttributes attributes() {
@@ -146,8 +117,7 @@ public final class PathHandle implements AutoCloseable {
 
     /// Sets the owner, which clears the set-ID bits and the capabilities.
     public void setOwner(int uid, int gid) throws IOException {
-        file.whileOpen(arena ->
-                Libc.FCHOWNAT.call(file.number(), arena.allocateFrom(""), uid, gid, AT_EMPTY_PATH));
+        file.setOwner(uid, gid);
     }
 
     /// Sets the permission bits of anything but a symbolic link.
@@ -164,7 +134,7 @@ public final class PathHandle implements AutoCloseable {
                             accessed.nanos(),
                             modified.seconds(),
                             modified.nanos());
-            return Libc.UTIMENSAT.call(AT_FDCWD, path(arena), times, 0);
+            return Libc.UTIMENSAT.call(Fcntl.AT_FDCWD, path(arena), times, 0);
         });
     }
 
@@ -243,12 +213,12 @@ public final class PathHandle implements AutoCloseable {
     public void remove(String name, boolean directory) throws IOException {
         file.whileOpen(arena ->
                 Libc.UNLINKAT.call(
-                        file.number(), entry(arena, name), directory ? AT_REMOVEDIR : 0));
+                        file.number(), entry(arena, name), directory ? Fcntl.AT_REMOVEDIR : 0));
     }
 
     /// Writes all changes of this directory's file system to the disk.
     public void syncFileSystem() throws IOException {
-        try (var opened = open(O_RDONLY)) {
+        try (var opened = open(Fcntl.O_RDONLY)) {
             Libc.SYNCFS.call(opened.number());
         }
     }

@@ -1,14 +1,12 @@
 package dev.pileus.runtime.posix;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 
 /// Resolves one path for an [Impersonation], component by component. Unlike in [RootDirectory], a
 /// path may start at any directory, and names are bytes. Paths through [KernelFiles] are denied.
 final class PathWalk {
     private static final int MOST_LINKS = 40;
-    private static final long PATH_MAX = 4096;
     private static final int WRITABLE_FOR_ALL = 2;
 
     private final Impersonation rights;
@@ -47,7 +45,8 @@ final class PathWalk {
                 throw new ErrnoException("open", ErrnoException.ELOOP);
             }
             requireUnprotected(FileStatus.of(directory), status);
-            return resolve(directory, target(entry), true);
+            KernelFiles.refuse(entry);
+            return resolve(directory, entry.target(StandardCharsets.ISO_8859_1), true);
         }
     }
 
@@ -67,15 +66,6 @@ final class PathWalk {
             var position = FileStatus.position(directory);
             return position.equals(FileStatus.position(root))
                     || position.equals(FileStatus.position(cover));
-        }
-    }
-
-    private static String target(Descriptor link) throws IOException {
-        KernelFiles.refuse(link);
-        try (var arena = Arena.ofConfined()) {
-            var buffer = arena.allocate(PATH_MAX + 1);
-            Libc.READLINKAT.call(link.number(), arena.allocateFrom(""), buffer, PATH_MAX);
-            return buffer.getString(0, StandardCharsets.ISO_8859_1);
         }
     }
 }

@@ -12,28 +12,24 @@ import java.util.Optional;
 record ProcessStreams(
         Optional<Descriptor> input, Optional<Descriptor> output, Optional<Descriptor> errors)
         implements AutoCloseable {
-    private static final int O_RDONLY = 0;
-    private static final int O_WRONLY = 1;
-    private static final int O_RDWR = 2;
-    private static final int O_CREAT = 0100;
-    private static final int O_TRUNC = 01000;
-    private static final int O_CLOEXEC = 02000000;
 
     /// Sets up the requested streams and starts a program with them.
     static HostProcess start(HostProgramCall call, StandardStreams plumbing) throws IOException {
         try (var spawn = new Spawn()) {
             return switch (plumbing) {
                 case StandardStreams.Terminal(var pty) -> {
-                    spawn.open(0, pty.name(), O_RDWR);
+                    spawn.open(0, pty.name(), Fcntl.O_RDWR);
                     spawn.duplicate(0, 1);
                     spawn.duplicate(0, 2);
                     var end = Optional.of(pty.end());
                     yield call.start(spawn, new ProcessStreams(end, end, Optional.empty()));
                 }
                 case StandardStreams.Files(var output, var errors) -> {
-                    spawn.open(0, "/dev/null", O_RDONLY);
-                    spawn.open(1, output.toString(), O_WRONLY | O_CREAT | O_TRUNC);
-                    spawn.open(2, errors.toString(), O_WRONLY | O_CREAT | O_TRUNC);
+                    spawn.open(0, "/dev/null", Fcntl.O_RDONLY);
+                    spawn.open(
+                            1, output.toString(), Fcntl.O_WRONLY | Fcntl.O_CREAT | Fcntl.O_TRUNC);
+                    spawn.open(
+                            2, errors.toString(), Fcntl.O_WRONLY | Fcntl.O_CREAT | Fcntl.O_TRUNC);
                     yield call.start(
                             spawn,
                             new ProcessStreams(
@@ -73,7 +69,7 @@ record ProcessStreams(
     private static List<Descriptor> pipe() throws IOException {
         try (var arena = Arena.ofConfined()) {
             var ends = arena.allocate(ValueLayout.JAVA_INT, 2);
-            Libc.PIPE2.call(ends, O_CLOEXEC);
+            Libc.PIPE2.call(ends, Fcntl.O_CLOEXEC);
             return List.of(
                     new Descriptor(ends.getAtIndex(ValueLayout.JAVA_INT, 0)),
                     new Descriptor(ends.getAtIndex(ValueLayout.JAVA_INT, 1)));

@@ -10,10 +10,6 @@ import java.nio.charset.StandardCharsets;
 /// their output. Closing it hangs up the terminal, and the kernel sends SIGHUP to the session that
 /// it controls.
 public final class Pty implements AutoCloseable {
-    private static final int O_RDWR = 2;
-    private static final int O_NOCTTY = 0400;
-    private static final int O_NONBLOCK = 04000;
-    private static final int O_CLOEXEC = 02000000;
     private static final long TIOCSWINSZ = 0x5414;
     private static final int LONGEST_NAME = 64;
 
@@ -32,7 +28,12 @@ public final class Pty implements AutoCloseable {
     /// daemon is a session leader.
     public static Pty open(int columns, int rows) throws IOException {
         var end =
-                new Descriptor(Libc.POSIX_OPENPT.call(O_RDWR | O_NOCTTY | O_NONBLOCK | O_CLOEXEC));
+                new Descriptor(
+                        Libc.POSIX_OPENPT.call(
+                                Fcntl.O_RDWR
+                                        | Fcntl.O_NOCTTY
+                                        | Fcntl.O_NONBLOCK
+                                        | Fcntl.O_CLOEXEC));
         try (var arena = Arena.ofConfined()) {
             Libc.GRANTPT.call(end.number());
             Libc.UNLOCKPT.call(end.number());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,30 +36,11 @@ public final class RootDirectory implements AutoCloseable {
     private static final long NO_MAGIC_LINKS = 0x02;
     private static final long IN_ROOT = 0x10;
 
-    private static final int AT_FDCWD = -100;
-    private static final int AT_REMOVEDIR = 0x200;
-    private static final int AT_EMPTY_PATH = 0x1000;
-
-    private static final int O_RDONLY = 0;
-    private static final int O_WRONLY = 1;
-    private static final int O_CREAT = 0100;
-    private static final int O_EXCL = 0200;
-    static final int O_CLOEXEC = 02000000;
-    static final int O_PATH = 010000000;
-
-    /// The open flag `O_NOFOLLOW`, whose value differs between CPU architectures.
-    static final int O_NOFOLLOW =
-            System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
-
     /// Maximum attempts of `openat2`, which fails with `EAGAIN` on a concurrent rename.
     private static final int ATTEMPTS = 64;
 
-    private static final int LONGEST_LINK = 4096;
-
     /// Maximum number of symbolic links followed in one path, as in Linux.
     private static final int MOST_LINKS = 40;
-
-    private static final int LISTING = 1 << 15;
 
     /// The layout of `struct open_how`, the argument of `openat2(2)`: flags, mode, resolve.
     private static final MemoryLayout HOW = MemoryLayout.sequenceLayout(3, ValueLayout.JAVA_LONG);
@@ -93,12 +75,12 @@ public final class RootDirectory implements AutoCloseable {
 
     /// Opens a host directory as the root; symbolic links in the given path are followed.
     public static RootDirectory at(Path path) throws IOException {
-        return new RootDirectory(open(AT_FDCWD, path.toString(), O_PATH, 0, 0), null);
+        return new RootDirectory(open(Fcntl.AT_FDCWD, path.toString(), Fcntl.O_PATH, 0, 0), null);
     }
 
     /// Opens a host directory as the root, with a guard that checks each traversal and change.
     public static RootDirectory at(Path path, Guard guard) throws IOException {
-        return new RootDirectory(open(AT_FDCWD, path.toString(), O_PATH, 0, 0), guard);
+        return new RootDirectory(open(Fcntl.AT_FDCWD, path.toString(), Fcntl.O_PATH, 0, 0), guard);
     }
 
     /// Resolves a path to an `O_PATH` descriptor, which identifies a file without opening its
@@ -117,7 +99,7 @@ public final class RootDirectory implements AutoCloseable {
             return open(
                     place.parent.number(),
                     place.name,
-                    O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW,
+                    Fcntl.O_WRONLY | Fcntl.O_CREAT | Fcntl.O_EXCL | Fcntl.O_NOFOLLOW,
                     mode,
                     IN_ROOT | NO_MAGIC_LINKS);
         }
@@ -158,7 +140,7 @@ public final class RootDirectory implements AutoCloseable {
     }
 
     public void removeDirectory(String path) throws IOException {
-        remove(path, AT_REMOVEDIR);
+        remove(path, Fcntl.AT_REMOVEDIR);
     }
 
     private void remove(String path, int flags) throws IOException {
@@ -194,7 +176,13 @@ public final class RootDirectory implements AutoCloseable {
     /// their own mount namespace, and would unmount them for a call from the daemon's.
     private void requireMovable(Place place) throws IOException {
         long resolve = IN_ROOT | NO_MAGIC_LINKS | NO_XDEV;
-        try (var entry = open(place.parent.number(), place.name, O_PATH | O_NOFOLLOW, 0, resolve)) {
+        try (var entry =
+                open(
+                        place.parent.number(),
+                        place.name,
+                        Fcntl.O_PATH | Fcntl.O_NOFOLLOW,
+                        0,
+                        resolve)) {
             if (guard != null && FileStatus.of(place.parent).isSticky()) {
                 guard.own(entry);
             }
@@ -212,28 +200,12 @@ public final class RootDirectory implements AutoCloseable {
     ///
     /// @param link a descriptor of the link itself, resolved without following it
     public static String target(Descriptor link) throws IOException {
-        try (var arena = Arena.ofConfined()) {
-            var buffer = arena.allocate(LONGEST_LINK);
-            var length =
-                    link.whileOpen(inner ->
-                            Libc.READLINKAT.call(
-                                    link.number(),
-                                    inner.allocateFrom(""),
-                                    buffer,
-                                    buffer.byteSize()));
-            return text(buffer, 0, Math.toIntExact(length));
-        }
+        return link.target(StandardCharsets.UTF_8);
     }
 
     /// Changes a file's owner and group to the given host IDs, without following symbolic links.
     public static void own(Descriptor found, long uid, long gid) throws IOException {
-        found.whileOpen(arena ->
-                Libc.FCHOWNAT.call(
-                        found.number(),
-                        arena.allocateFrom(""),
-                        (int) uid,
-                        (int) gid,
-                        AT_EMPTY_PATH));
+        found.setOwner((int) uid, (int) gid);
     }
 
     /// Returns the unsorted entry names of a directory, decoded as UTF-8. Java's own listing
@@ -242,28 +214,18 @@ public final class RootDirectory implements AutoCloseable {
     /// @throws IOException if the directory cannot be read, or its listing exceeds about 8 million
     ///   characters
     public static List<String> names(Descriptor found) throws IOException {
-        try (var opened = open(found.number(), ".", O_RDONLY, 0, IN_ROOT | NO_MAGIC_LINKS);
-                var arena = Arena.ofConfined()) {
+        try (var opened = open(found.number(), ".", Fcntl.O_RDONLY, 0, IN_ROOT | NO_MAGIC_LINKS)) {
             var names = new ArrayList<String>();
-            var characters = 0L;
-            var buffer = arena.allocate(LISTING, Long.BYTES);
-            while (true) {
-                var length = Libc.GETDENTS64.call(opened.number(), buffer, buffer.byteSize());
-                if (length == 0) {
-                    return names;
-                }
-                for (var at = 0L; at < length; ) {
-                    var name = buffer.getString(at + 19, StandardCharsets.UTF_8);
-                    if (!name.equals(".") && !name.equals("..")) {
+            var characters = new AtomicLong();
+            opened.list(
+                    StandardCharsets.UTF_8,
+                    name -> {
                         names.add(name);
-                        characters += name.length() + NAME_OVERHEAD;
-                    }
-                    if (characters > MOST_CHARACTERS) {
-                        throw new IOException("The folder has too many files to list them");
-                    }
-                    at += Short.toUnsignedInt(buffer.get(ValueLayout.JAVA_SHORT, at + 16));
-                }
-            }
+                        if (characters.addAndGet(name.length() + NAME_OVERHEAD) > MOST_CHARACTERS) {
+                            throw new IOException("The folder has too many files to list them");
+                        }
+                    });
+            return names;
         }
     }
 
@@ -298,7 +260,7 @@ public final class RootDirectory implements AutoCloseable {
                 ? open(
                         directory.number(),
                         path.isEmpty() ? "/" : path,
-                        follow ? O_PATH : O_PATH | O_NOFOLLOW,
+                        follow ? Fcntl.O_PATH : Fcntl.O_PATH | Fcntl.O_NOFOLLOW,
                         0,
                         IN_ROOT | NO_MAGIC_LINKS)
                 : walk(path, follow || path.endsWith("/"), guard);
@@ -353,7 +315,8 @@ public final class RootDirectory implements AutoCloseable {
     }
 
     static Descriptor step(Descriptor from, String name) throws IOException {
-        return open(from.number(), name, O_PATH | O_NOFOLLOW, 0, IN_ROOT | NO_MAGIC_LINKS);
+        return open(
+                from.number(), name, Fcntl.O_PATH | Fcntl.O_NOFOLLOW, 0, IN_ROOT | NO_MAGIC_LINKS);
     }
 
     /// Rejects overlong paths and NUL bytes, which terminate C strings.
@@ -370,7 +333,7 @@ public final class RootDirectory implements AutoCloseable {
             throws IOException {
         try (var arena = Arena.ofConfined()) {
             var how = arena.allocate(HOW);
-            how.setAtIndex(ValueLayout.JAVA_LONG, 0, flags | O_CLOEXEC);
+            how.setAtIndex(ValueLayout.JAVA_LONG, 0, flags | Fcntl.O_CLOEXEC);
             how.setAtIndex(ValueLayout.JAVA_LONG, 1, mode);
             how.setAtIndex(ValueLayout.JAVA_LONG, 2, resolve);
             for (var attempt = 1; ; attempt++) {
@@ -390,12 +353,6 @@ public final class RootDirectory implements AutoCloseable {
     private static MemorySegment text(Arena arena, String text) throws ErrnoException {
         check(text);
         return arena.allocateFrom(text);
-    }
-
-    private static String text(MemorySegment bytes, long offset, int length) {
-        return new String(
-                bytes.asSlice(offset, length).toArray(ValueLayout.JAVA_BYTE),
-                StandardCharsets.UTF_8);
     }
 
     @Override

@@ -72,6 +72,6 @@ public record SuspendedThread(
     }
 
     private Descriptor open(String link) throws IOException {
-        return RootDirectory.open(directory.number(), link, RootDirectory.O_PATH, 0, 0);
+        return RootDirectory.open(directory.number(), link, Fcntl.O_PATH, 0, 0);
     }
 }

@@ -26,7 +26,7 @@ public final class VersionProbe implements AutoCloseable {
                     state,
                     directory.number(),
                     entry,
-                    PathHandle.AT_SYMLINK_NOFOLLOW,
+                    Fcntl.AT_SYMLINK_NOFOLLOW,
                     PathHandle.STATX_BASIC_STATS,
                     status);
         } catch (ErrnoException e) {
