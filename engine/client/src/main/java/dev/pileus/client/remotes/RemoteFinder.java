@@ -1,5 +1,6 @@
 package dev.pileus.client.remotes;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.FileNames;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
@@ -161,11 +162,7 @@ final class RemoteFinder {
     /// Returns the endpoints in a remote's `addr`, rotated so that its `last_working_address` comes
     /// first.
     private List<Endpoint> endpoints(Map<String, String> keys) {
-        var addresses =
-                Stream.of(keys.getOrDefault("addr", "").split(","))
-                        .map(String::strip)
-                        .filter(address -> !address.isEmpty())
-                        .toList();
+        var addresses = CommaList.items(keys.getOrDefault("addr", ""));
         if (addresses.isEmpty()) {
             throw new IllegalArgumentException("no addr");
         }

@@ -3,6 +3,7 @@ package dev.pileus.domain.placement;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.groups.GroupMembership;
 import dev.pileus.domain.members.Member;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Chooses members for instances, within the database transaction that records the placement. Safe
 /// for use by many threads.
@@ -84,12 +84,8 @@ public final class PlacementService {
         if (!Flags.isOn(project.config().getOrDefault("restricted", ""))) {
             return Set.of();
         }
-        return Stream.of(
-                        project.config()
-                                .getOrDefault("restricted.cluster.groups", "")
-                                .split(",", -1))
-                .map(String::strip)
-                .filter(group -> !group.isEmpty())
+        return CommaList.items(project.config().getOrDefault("restricted.cluster.groups", ""))
+                .stream()
                 .collect(Collectors.toUnmodifiableSet());
     }
 

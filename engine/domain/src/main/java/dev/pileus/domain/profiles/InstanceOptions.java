@@ -9,6 +9,7 @@ import static dev.pileus.domain.options.ValueRule.sizeOrPercent;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.options.Options;
@@ -268,10 +269,7 @@ public final class InstanceOptions {
     }
 
     private static Stream<String> commaSeparated(String list) {
-        return Stream.of(list.split(",", -1))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .distinct();
+        return CommaList.items(list).stream().distinct();
     }
 
     /// Rejects names that `modprobe` would take for an option, a parameter or a path.

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.network.internal;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.network.AddressBook;
@@ -75,13 +76,7 @@ final class EntryRowsEditor {
         private void set(String key, String typed) {
             entry =
                     switch (key) {
-                        case BACKENDS ->
-                                entry.with(
-                                        key,
-                                        Stream.of(typed.split(","))
-                                                .map(String::strip)
-                                                .filter(name -> !name.isEmpty())
-                                                .toList());
+                        case BACKENDS -> entry.with(key, CommaList.items(typed));
                         case "target_address" -> entry.with(key, address(typed));
                         default -> entry.with(key, typed);
                     };

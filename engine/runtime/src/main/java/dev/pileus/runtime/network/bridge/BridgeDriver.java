@@ -2,6 +2,7 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
 import dev.pileus.domain.networks.FanKeys;
@@ -80,9 +81,7 @@ public final class BridgeDriver implements NetworkDriver {
         checkName(network.name());
         fans.checkHost(network);
         ports(network.name())
-                .requireUsable(
-                        BridgeSettings.list(network.setting("bridge.external_interfaces"))
-                                .toList());
+                .requireUsable(CommaList.items(network.setting("bridge.external_interfaces")));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.pileus.domain.options.ValueRule.anything;
 import static dev.pileus.domain.options.ValueRule.bool;
 import static dev.pileus.domain.options.ValueRule.oneOf;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.domain.networks.BridgeAddresses;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanKeys;
@@ -96,7 +97,7 @@ final class BridgeKeys {
     }
 
     private static Optional<String> interfaces(String value) {
-        return BridgeSettings.list(value)
+        return CommaList.items(value).stream()
                 .flatMap(name -> NetworkKeys.interfaceName().complaint(name).stream())
                 .findFirst();
     }

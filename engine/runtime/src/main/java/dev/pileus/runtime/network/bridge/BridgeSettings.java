@@ -2,16 +2,15 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Translates a network's configuration into the settings of its bridge. Keys that are valid but
 /// not implemented are rejected here, when the bridge is needed.
@@ -66,7 +65,7 @@ final class BridgeSettings {
                 name,
                 number("bridge.mtu"),
                 text("bridge.hwaddr"),
-                list(text("bridge.external_interfaces")).toList(),
+                CommaList.items(text("bridge.external_interfaces")),
                 address("ipv4").map(this::ipv4),
                 address("ipv6").map(this::ipv6),
                 text("dns.mode").equals(NONE)
@@ -105,7 +104,7 @@ final class BridgeSettings {
         if (Subnet.of(address).length() < SHORTEST_PREFIX) {
             throw refused("stateful DHCPv6 needs a prefix of 64 bits or more, unlike %s", address);
         }
-        var chosen = list(text("ipv6.dhcp.ranges")).map(this::range).toList();
+        var chosen = CommaList.items(text("ipv6.dhcp.ranges")).stream().map(this::range).toList();
         return new Bridge.Leases(
                 chosen.isEmpty() ? List.of(all(address)) : chosen,
                 config.getOrDefault("ipv6.dhcp.expiry", "1h"),
@@ -113,7 +112,7 @@ final class BridgeSettings {
     }
 
     private Bridge.Leases leases(String address) {
-        var chosen = list(text("ipv4.dhcp.ranges")).map(this::range).toList();
+        var chosen = CommaList.items(text("ipv4.dhcp.ranges")).stream().map(this::range).toList();
         return new Bridge.Leases(
                 chosen.isEmpty() ? List.of(all(address)) : chosen,
                 config.getOrDefault("ipv4.dhcp.expiry", "1h"),
@@ -138,13 +137,6 @@ final class BridgeSettings {
     private Optional<String> address(String family) {
         return Optional.ofNullable(config.get(family + ".address"))
                 .filter(address -> !address.isEmpty() && !address.equals(NONE));
-    }
-
-    /// Splits a value at its commas.
-    static Stream<String> list(String value) {
-        return Arrays.stream(value.split(",", -1))
-                .map(String::strip)
-                .filter(word -> !word.isEmpty());
     }
 
     private String text(String key) {

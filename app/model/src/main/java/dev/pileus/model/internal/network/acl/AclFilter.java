@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.network.acl;
 
+import dev.pileus.base.internal.CommaList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -69,7 +70,7 @@ record AclFilter(
     /// since other addresses may be routed to a NIC.
     private boolean namesPorts() {
         return rules.stream()
-                .flatMap(rule -> AclRule.items(rule.source() + "," + rule.destination()).stream())
+                .flatMap(rule -> CommaList.items(rule.source() + "," + rule.destination()).stream())
                 .anyMatch(Set.of("@internal", "@external")::contains);
     }
 

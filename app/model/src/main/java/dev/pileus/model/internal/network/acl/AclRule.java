@@ -3,6 +3,7 @@ package dev.pileus.model.internal.network.acl;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -145,7 +146,7 @@ public record AclRule(
     /// Returns the first malformed value. Names and address families are left to the server.
     public Optional<Phrase> fault() {
         return Stream.of(
-                        items(source + "," + destination).stream()
+                        CommaList.items(source + "," + destination).stream()
                                 .filter(one ->
                                         !one.matches("[@$A-Za-z][^\\s:]*")
                                                 && RangeSet.addresses(one).isEmpty())
@@ -189,11 +190,6 @@ public record AclRule(
                 icmpCode,
                 "",
                 "");
-    }
-
-    /// Splits a comma-separated list.
-    static List<String> items(String list) {
-        return Stream.of(list.split(",")).map(String::strip).filter(one -> !one.isEmpty()).toList();
     }
 
     /// Keeps empty items, since dropping them could make a mistyped rule match everything.

@@ -6,6 +6,7 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.internal.network.acl.NetworkAcl.Direction;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -79,7 +80,7 @@ record AclTopology(
                         Stream.of(Direction.values())
                                 .flatMap(direction -> rules(List.of(id), direction))
                                 .flatMap(rule ->
-                                        AclRule.items(rule.source() + "," + rule.destination())
+                                        CommaList.items(rule.source() + "," + rule.destination())
                                                 .stream())
                                 .map(name -> new NetworkAcl.Id(id.project(), name)))
                 .filter(acls::containsKey)

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.network.acl;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -45,7 +46,7 @@ public record AttachedNic(Instance instance, String name, Map<String, String> ke
 
     /// Returns the addresses that OVN last gave the NIC.
     public List<String> lastAddresses() {
-        return AclRule.items(volatileKey("last_state.ip_addresses"));
+        return CommaList.items(volatileKey("last_state.ip_addresses"));
     }
 
     private String volatileKey(String key) {

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.network.acl;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +86,6 @@ public record NetworkAcl(
 
     /// Returns the names of the ACLs in the keys of a network or NIC.
     public static List<String> attached(Map<String, String> keys) {
-        return AclRule.items(keys.getOrDefault(KEY, ""));
+        return CommaList.items(keys.getOrDefault(KEY, ""));
     }
 }

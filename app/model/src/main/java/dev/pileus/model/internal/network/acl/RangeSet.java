@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.network.acl;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.base.internal.Subnet;
 import java.math.BigInteger;
@@ -36,7 +37,7 @@ record RangeSet(List<BigInteger> bounds) {
     /// Parses a list such as `22,80-90`. An empty text gives all ports, a malformed one none.
     static RangeSet numbers(String list) {
         var all = list.isEmpty() ? PORTS : NONE;
-        for (var item : AclRule.items(list)) {
+        for (var item : CommaList.items(list)) {
             var ends = item.split("-", 2);
             var range =
                     item.matches("\\d{1,5}(-\\d{1,5})?")

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.network.acl;
 
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.internal.network.acl.NetworkAcl.Direction;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ record RuleMatcher(Direction direction, RangeSet own, RangeSet subnets) {
             own =
                     Stream.of(".routes", ".routes.external")
                             .flatMap(key ->
-                                    AclRule.items(nic.getOrDefault(family + key, "")).stream())
+                                    CommaList.items(nic.getOrDefault(family + key, "")).stream())
                             .map(RangeSet::addresses)
                             .reduce(own, RangeSet::union);
             subnets = subnets.union(subnet);
@@ -95,7 +96,7 @@ record RuleMatcher(Direction direction, RangeSet own, RangeSet subnets) {
     ///
     /// @param named stands for an ACL group, an address set or a peer network
     private RangeSet addresses(String list, RangeSet named) {
-        return AclRule.items(list).stream()
+        return CommaList.items(list).stream()
                 .map(item ->
                         switch (item) {
                             case "@internal" -> subnets;
