@@ -1,5 +1,6 @@
 package dev.pileus.desktop.context;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.actions.Action;
@@ -17,6 +18,8 @@ import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -44,6 +47,13 @@ public record ClusterContext(
     /// Returns the latest known state of the cluster.
     public ClusterImage image() {
         return cluster.image().get();
+    }
+
+    /// Returns the instance that a subject names; empty if it is gone or of another kind.
+    public Optional<Instance> instance(Subject subject) {
+        return subject instanceof Entity.Instance(var project, var name)
+                ? image().instance(new InstanceKey(project, name))
+                : Optional.empty();
     }
 
     /// Returns the API client of the connection.

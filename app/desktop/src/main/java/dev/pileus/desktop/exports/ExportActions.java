@@ -9,7 +9,6 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ArchiveRequest;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -30,11 +29,11 @@ public record ExportActions(
                                 "instance.export",
                                 Phrase.of("exports.do.export"),
                                 MaterialDesignE.EXPORT,
-                                entity -> canExport() && instance(entity).isPresent(),
+                                entity -> canExport() && context.instance(entity).isPresent(),
                                 entity ->
                                         export(
                                                 (Entity.Instance) entity,
-                                                instance(entity)
+                                                context.instance(entity)
                                                         .filter(Instance::isUp)
                                                         .isPresent()))
                         .needs(Right.BACKUPS));
@@ -91,12 +90,6 @@ public record ExportActions(
 
     private boolean canExport() {
         return context.image().capabilities().storesBackups();
-    }
-
-    private Optional<Instance> instance(Subject entity) {
-        return entity instanceof Entity.Instance(var project, var name)
-                ? context.image().instance(new InstanceKey(project, name))
-                : Optional.empty();
     }
 
     private void export(Entity subject, boolean inUse) {

@@ -11,7 +11,6 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -93,10 +92,7 @@ public final class InstanceWindow {
     }
 
     private Optional<InstanceKey> instance(Subject entity) {
-        return entity instanceof Entity.Instance(var project, var name)
-                ? Optional.of(new InstanceKey(project, name))
-                        .filter(key -> context.image().instance(key).isPresent())
-                : Optional.empty();
+        return context.instance(entity).map(InstanceKey::of);
     }
 
     private boolean isRunning(Subject entity) {

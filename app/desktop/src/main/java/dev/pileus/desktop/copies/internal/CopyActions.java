@@ -107,14 +107,8 @@ public final class CopyActions {
                 id,
                 Phrase.of(title),
                 icon,
-                selection -> instance(selection).isPresent(),
-                selection -> instance(selection).ifPresent(run));
-    }
-
-    private Optional<Instance> instance(Subject selection) {
-        return selection instanceof Entity.Instance(var project, var name)
-                ? context.image().instance(new InstanceKey(project, name))
-                : Optional.empty();
+                selection -> context.instance(selection).isPresent(),
+                selection -> context.instance(selection).ifPresent(run));
     }
 
     private Optional<Phrase> lacks(Predicate<Capabilities> ability, String reason) {
@@ -127,7 +121,7 @@ public final class CopyActions {
             Subject selection,
             BiFunction<ClusterImage, Instance, List<String>> targets,
             String reason) {
-        return instance(selection)
+        return context.instance(selection)
                 .filter(one -> targets.apply(context.image(), one).isEmpty())
                 .map(_ -> Phrase.of(reason));
     }

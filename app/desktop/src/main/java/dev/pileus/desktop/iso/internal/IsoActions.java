@@ -72,11 +72,7 @@ public record IsoActions(ClusterContext context) {
     }
 
     private Optional<Instance> machine(Subject subject) {
-        return subject instanceof Entity.Instance(var project, var name)
-                ? context.image()
-                        .instance(new InstanceKey(project, name))
-                        .filter(IsoVolumes::mayHaveOne)
-                : Optional.empty();
+        return context.instance(subject).filter(IsoVolumes::mayHaveOne);
     }
 
     private void eject(Instance machine) {
