@@ -8,9 +8,7 @@ import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.edits.ResourceRequest;
-import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.resource.SharedConfig;
-import dev.pileus.model.store.UnreadPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,14 +40,7 @@ public record ForwardKind() implements ListenerKind<ForwardKind.Id, ForwardKind.
 
     @Override
     public Descriptor<Id, Update> descriptor() {
-        return new Descriptor<>(
-                Id.class,
-                Update.class,
-                "forward",
-                "networks/*/forwards",
-                "network forward",
-                UnreadPart.Part.NETWORKS,
-                NetworkAcl.FEATURE);
+        return Descriptor.underNetwork(Id.class, Update.class, "forward");
     }
 
     @Override

@@ -6,9 +6,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.resource.SharedConfig;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +43,7 @@ public record LoadBalancerKind()
 
     @Override
     public Descriptor<Id, Update> descriptor() {
-        return new Descriptor<>(
-                Id.class,
-                Update.class,
-                "load-balancer",
-                "networks/*/load-balancers",
-                "network load-balancer",
-                UnreadPart.Part.NETWORKS,
-                NetworkAcl.FEATURE);
+        return Descriptor.underNetwork(Id.class, Update.class, "load-balancer");
     }
 
     @Override

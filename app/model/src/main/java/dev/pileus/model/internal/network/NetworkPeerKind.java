@@ -13,7 +13,6 @@ import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -67,14 +66,7 @@ public record NetworkPeerKind()
 
     @Override
     public Descriptor<Id, Update> descriptor() {
-        return new Descriptor<>(
-                Id.class,
-                Update.class,
-                "peer",
-                "networks/*/peers",
-                "network peer",
-                UnreadPart.Part.NETWORKS,
-                NetworkAcl.FEATURE);
+        return Descriptor.underNetwork(Id.class, Update.class, "peer");
     }
 
     @Override

@@ -34,7 +34,20 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
             String collection,
             String command,
             UnreadPart.Part part,
-            String feature) {}
+            String feature) {
+        /// Describes a kind that lives under a network, and whose collection is its ID's plural.
+        public static <S, U> Descriptor<S, U> underNetwork(
+                Class<S> subject, Class<U> writable, String id) {
+            return new Descriptor<>(
+                    subject,
+                    writable,
+                    id,
+                    "networks/*/" + id + "s",
+                    "network " + id,
+                    UnreadPart.Part.NETWORKS,
+                    "features.networks");
+        }
+    }
 
     Descriptor<S, U> descriptor();
 
