@@ -68,13 +68,6 @@ final class CommandLineOptions {
         this.line = line;
     }
 
-    /// Parses and checks all arguments.
-    ///
-    /// @throws IllegalArgumentException with one line that says what is wrong
-    static CommandLineOptions parse(String... arguments) {
-        return parse(Optional.empty(), arguments);
-    }
-
     /// Parses and checks all arguments, for a console that a development tool may operate through a
     /// [ConsoleDriver].
     static CommandLineOptions parse(Optional<ConsoleDriver> driver, String... arguments) {

@@ -82,7 +82,9 @@ final class LiveConsole extends TestWindow {
         services =
                 ConnectServices.in(settings, Clock.systemUTC(), remotes)
                         .withImageRemotes(() -> imageRemotes);
-        var options = CommandLineOptions.parse("--lang=en", "--theme=light", "--size=1440x900");
+        var options =
+                CommandLineOptions.parse(
+                        Optional.empty(), "--lang=en", "--theme=light", "--size=1440x900");
         console =
                 FxThread.ask(() ->
                         new Console(

@@ -50,7 +50,7 @@ public final class SampleConsole extends TestWindow {
     }
 
     private SampleConsole(Workstation system, Path settings, String... arguments) {
-        var options = CommandLineOptions.parse(arguments);
+        var options = CommandLineOptions.parse(Optional.empty(), arguments);
         var services = services(settings);
         console =
                 FxThread.ask(() ->

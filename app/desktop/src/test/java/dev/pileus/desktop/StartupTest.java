@@ -94,6 +94,9 @@ class StartupTest {
         var arguments =
                 Stream.concat(Stream.of("--connect", "east", "--lang", "en"), Stream.of(more));
         return new Startup(services, Clock.systemUTC())
-                .open(EAST, CommandLineOptions.parse(arguments.toArray(String[]::new)));
+                .open(
+                        EAST,
+                        CommandLineOptions.parse(
+                                Optional.empty(), arguments.toArray(String[]::new)));
     }
 }
