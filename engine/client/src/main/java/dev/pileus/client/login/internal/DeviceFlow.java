@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /// A login that waits for the user to confirm a code in a browser (RFC 8628).
 public final class DeviceFlow {
-    /// The default polling interval, and its increase after `slow_down`.
+    /// The default polling interval, and its increase after `slow_down` or a failed request.
     private static final Duration STEP = Duration.ofSeconds(5);
 
     private static final long DEFAULT_LIFETIME_SECONDS = 600;
@@ -49,6 +49,9 @@ public final class DeviceFlow {
                                         "audience",
                                         challenge.audience()))
                         .orThrow(LoginProblem.DENIED);
+        if (code().isEmpty() || codes.text("device_code").isEmpty()) {
+            throw LoginProblem.DENIED.because(challenge.issuer() + " has sent no code");
+        }
         var complete = codes.text("verification_uri_complete");
         address =
                 ProviderClient.secure(
@@ -101,7 +104,8 @@ public final class DeviceFlow {
                     case "slow_down" -> interval = interval.plus(STEP);
                     case "expired_token" -> throw LoginProblem.CODE_EXPIRED.because("");
                     default -> {
-                        store(reply.orThrow(LoginProblem.DENIED).tokens(asked, ""));
+                        requireBearer(reply.orThrow(LoginProblem.DENIED));
+                        store(reply.tokens(asked, ""));
                         return;
                     }
                 }
@@ -110,10 +114,19 @@ public final class DeviceFlow {
                     throw failed;
                 }
                 outage = failed.problem().detail(failed.getMessage());
+                interval = interval.plus(STEP);
             }
         }
         throw (outage.isEmpty() ? LoginProblem.CODE_EXPIRED : LoginProblem.PROVIDER_UNAVAILABLE)
                 .because(outage);
+    }
+
+    /// Refuses a token of another type (RFC 6749, 7.1). A missing type is taken as `Bearer`.
+    private static void requireBearer(ProviderClient.Reply reply) throws OidcException {
+        var type = reply.text("token_type");
+        if (!type.isEmpty() && !type.equalsIgnoreCase("Bearer")) {
+            throw LoginProblem.DENIED.because("not a bearer token: " + type);
+        }
     }
 
     private void store(StoredLogin.Tokens tokens) throws IOException {

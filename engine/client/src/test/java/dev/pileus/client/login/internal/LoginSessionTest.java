@@ -40,7 +40,7 @@ class LoginSessionTest {
         provider.answerOnce(
                 "/device",
                 200,
-                "{\"verification_uri\":\"https://id.test\",\"device_code\":\"d\",\"expires_in\":20}");
+                "{\"verification_uri\":\"https://id.test\",\"device_code\":\"d\",\"user_code\":\"u\",\"expires_in\":20}");
         provider.answerOnce("/token", 400, "{\"error\":\"slow_down\"}");
         var flow = session().begin(challenge);
         var pauses = new ArrayList<Long>();
@@ -48,6 +48,30 @@ class LoginSessionTest {
                 LoginProblem.CODE_EXPIRED,
                 () -> flow.await(pause -> pauses.add(pause.toSeconds()) && pass(pause)));
         assertThat(pauses).containsExactly(5L, 10L, 10L);
+    }
+
+    @Test
+    void pollsLessOftenAfterAFailedRequest() throws Exception {
+        provider.answerOnce(
+                "/device",
+                200,
+                "{\"verification_uri\":\"https://id.test\",\"device_code\":\"d\",\"user_code\":\"u\",\"expires_in\":10}");
+        provider.answerOnce("/token", 502, "Bad gateway");
+        var flow = session().begin(challenge);
+        var pauses = new ArrayList<Long>();
+        assertFails(
+                LoginProblem.CODE_EXPIRED,
+                () -> flow.await(pause -> pauses.add(pause.toSeconds()) && pass(pause)));
+        assertThat(pauses).containsExactly(5L, 10L);
+    }
+
+    @Test
+    void refusesALoginWithoutCodesOrWithAnotherTypeOfToken() {
+        provider.answerOnce("/device", 200, "{\"verification_uri\":\"https://id.test\"}");
+        assertThatThrownBy(() -> session().begin(challenge)).hasMessageContaining("no code");
+        provider.answerOnce("/token", 200, "{\"access_token\":\"a\",\"token_type\":\"DPoP\"}");
+        assertFails(LoginProblem.DENIED, () -> session().begin(challenge).await(this::pass));
+        assertFails(LoginProblem.ENDED, () -> session().require());
     }
 
     @Test
@@ -63,7 +87,10 @@ class LoginSessionTest {
     void refusesAnotherIssuerAndAddressesWithoutTls() {
         provider.answerOnce(METADATA, 200, "{\"issuer\":\"https://other.test\"}");
         assertThatThrownBy(() -> session().begin(challenge)).hasMessageContaining("another issuer");
-        provider.answerOnce("/device", 200, "{\"verification_uri\":\"file:///page\"}");
+        provider.answerOnce(
+                "/device",
+                200,
+                "{\"verification_uri\":\"file:///page\",\"device_code\":\"d\",\"user_code\":\"u\"}");
         assertFails(LoginProblem.DENIED, () -> session().begin(challenge));
         assertFails(LoginProblem.DENIED, () -> ProviderClient.secure("http://id.test"));
     }
