@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
-import javafx.util.Callback;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /// The console's FXML files. The caller creates the controller and passes it in, so that
@@ -35,12 +34,8 @@ public enum Screens {
     /// @param controller an instance of the controller class that the file names
     /// @throws UncheckedIOException if the file cannot be loaded
     public Parent open(Messages messages, Object controller) {
-        return load(messages, type -> type.cast(controller));
-    }
-
-    private Parent load(Messages messages, Callback<Class<?>, Object> controllers) {
         var loader = new FXMLLoader(Screens.class.getResource(resource()), messages.bundle());
-        loader.setControllerFactory(controllers);
+        loader.setControllerFactory(type -> type.cast(controller));
         try {
             Parent root = loader.load();
             for (var named : loader.getNamespace().values()) {
