@@ -3,6 +3,8 @@ package dev.pileus.model.access;
 import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -54,6 +56,20 @@ public record ClientRestriction(
         }
     }
 
+    private record Restrict(Change change, boolean locksOut) implements Task, Expecting {
+        @Override
+        public void run(ServerApi server) {
+            change.run(server);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var restricted =
+                    TrustStore.entry(change.fingerprint()).has(TrustStore.values(change.after()));
+            return List.of(locksOut ? TrustStore.orRefused(restricted) : restricted);
+        }
+    }
+
     public static ClientRestriction of(ClusterImage image, Change change, StockCommands commands) {
         var client = TrustedClient.find(image, change.fingerprint());
         var obstacles = new ArrayList<>(TrustedClient.obstacles(image, change.fingerprint()));
@@ -93,7 +109,13 @@ public record ClientRestriction(
     public List<Step> steps() {
         return change.before().equals(change.after())
                 ? List.of()
-                : List.of(new Step(name, text("action"), Phrase.verbatim(""), command(), change));
+                : List.of(
+                        new Step(
+                                name,
+                                text("action"),
+                                Phrase.verbatim(""),
+                                command(),
+                                new Restrict(change, locksOut)));
     }
 
     /// Returns the equivalent `query` command, since `incus` and `lxc` change a restriction only in

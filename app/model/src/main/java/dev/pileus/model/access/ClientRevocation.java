@@ -3,6 +3,8 @@ package dev.pileus.model.access;
 import dev.pileus.api.Flags;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.store.ClusterImage;
@@ -79,7 +81,7 @@ public record ClientRevocation(
                         text("action"),
                         Phrase.verbatim(""),
                         commands.of("config trust remove", fingerprint, ""),
-                        new Delete(fingerprint)));
+                        new Delete(fingerprint, own)));
     }
 
     @Override
@@ -92,11 +94,17 @@ public record ClientRevocation(
         return own ? Optional.of(Phrase.of("access.own.revoke")) : Optional.empty();
     }
 
-    private record Delete(String fingerprint) implements Task {
+    private record Delete(String fingerprint, boolean own) implements Task, Expecting {
 
         @Override
         public void run(ServerApi server) {
             server.certificates().delete(fingerprint);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var gone = TrustStore.entry(fingerprint).isGone();
+            return List.of(own ? TrustStore.orRefused(gone) : gone);
         }
     }
 }

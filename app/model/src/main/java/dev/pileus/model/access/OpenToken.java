@@ -29,7 +29,7 @@ public record OpenToken(String operation, TrustToken token, ClientScope scope) {
         return in(image).stream().filter(one -> one.operation().equals(operation)).findFirst();
     }
 
-    private static Optional<OpenToken> of(Operation operation) {
+    static Optional<OpenToken> of(Operation operation) {
         return CertificateCalls.openToken(operation)
                 .map(token -> new OpenToken(operation.id(), token, scope(operation)));
     }

@@ -3,6 +3,8 @@ package dev.pileus.model.access;
 import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingRisks;
@@ -140,11 +142,19 @@ public record TrustTokenPlan(
         return post.line() + "\n" + commands.of("config trust list-tokens", "", "");
     }
 
-    private record Issue(String name, List<String> projects) implements Task {
+    private record Issue(String name, List<String> projects) implements Task, Expecting {
 
         @Override
         public void run(ServerApi server) {
             server.certificates().createToken(name, projects);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var scope = new ClientScope(!projects.isEmpty(), projects);
+            return List.of(
+                    TrustStore.token(name, token -> token.name().equals(name))
+                            .has(TrustStore.values(scope)));
         }
     }
 }

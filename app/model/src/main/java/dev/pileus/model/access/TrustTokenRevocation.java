@@ -2,6 +2,8 @@ package dev.pileus.model.access;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -53,7 +55,7 @@ public record TrustTokenRevocation(
                         new Cancel(operation, name)));
     }
 
-    private record Cancel(String operation, String name) implements Task {
+    private record Cancel(String operation, String name) implements Task, Expecting {
 
         @Override
         public void run(ServerApi server) {
@@ -62,6 +64,12 @@ public record TrustTokenRevocation(
                 throw new FailedException(gone(name).headline(), gone(name).detail());
             }
             server.operations().cancel(operation);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    TrustStore.token(name, token -> token.operation().equals(operation)).isGone());
         }
     }
 }

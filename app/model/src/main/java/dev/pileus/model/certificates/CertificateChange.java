@@ -3,6 +3,8 @@ package dev.pileus.model.certificates;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -121,11 +123,19 @@ public record CertificateChange(
                             plan.next(),
                             plan.members());
             plan.client().presented().accept(presented);
+            ReadBack.current().found(finding(presented));
+        }
+
+        private static Finding finding(Map<String, Presented> presented) {
             if (presented.containsValue(Presented.OLD)) {
-                DIFFERENCES.get().accept(Phrase.of("certificate.partly"));
-            } else if (presented.containsValue(Presented.UNKNOWN)) {
-                DIFFERENCES.get().accept(Phrase.of("certificate.plan.unseen"));
+                return Finding.differs(
+                        Phrase.of("certificate.partly"), Phrase.of("certificate.partly.detail"));
             }
+            return presented.containsValue(Presented.UNKNOWN)
+                    ? Finding.notConfirmed(
+                            Phrase.of("certificate.plan.unseen"),
+                            Phrase.of("stored.presented.check"))
+                    : Finding.holds(Phrase.of("stored.presented"));
         }
     }
 }

@@ -10,6 +10,10 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.internal.definitions.PoolErasures;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -196,7 +200,42 @@ public record DefinitionPlan(
                                 Phrase.of("definitions.silent.detail")));
     }
 
-    private record Define(DefinitionRequest wanted, String member) implements CreationTask {
+    /// Returns the pool or network as a member reports it, or as the cluster does.
+    ///
+    /// @param member empty for the cluster
+    private static Stored onMember(DefinitionRequest wanted, String member) {
+        return new Stored(
+                Phrase.verbatim(VolumeChange.place(wanted.name(), member)),
+                now ->
+                        Optional.of(
+                                now.shared(
+                                        server -> wanted.values(server, member), wanted, member)));
+    }
+
+    private static Map<String, String> ownKeys(DefinitionRequest wanted, String member) {
+        return Values.withSet(
+                kept(wanted, wanted.members().getOrDefault(member, Map.of())),
+                "locations",
+                List.of(member));
+    }
+
+    /// Omits the keys that storage drivers replace with what they have made or found.
+    private static Map<String, String> kept(DefinitionRequest wanted, Map<String, String> config) {
+        var kept = new TreeMap<>(config);
+        if (wanted.kind() == Kind.POOL) {
+            kept.keySet()
+                    .removeIf(key ->
+                            key.matches("source(\\.wipe)?|lvm\\.vg_name|ceph\\.osd\\.pg_num"));
+            // Only a pool in a loop file keeps its size.
+            if (config.containsKey("source")) {
+                kept.remove("size");
+            }
+        }
+        return kept;
+    }
+
+    private record Define(DefinitionRequest wanted, String member)
+            implements CreationTask, Expecting {
         private static final String THERE_ALREADY = "already defined";
 
         /// Defines the pool or network on one member. Ignores an "already defined" error, since the
@@ -211,18 +250,29 @@ public record DefinitionPlan(
                 }
             }
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(onMember(wanted, member).isCreatedWith(ownKeys(wanted, member)));
+        }
     }
 
-    private record Correct(DefinitionRequest wanted, String member) implements CreationTask {
+    private record Correct(DefinitionRequest wanted, String member)
+            implements CreationTask, Expecting {
         @Override
         public void run(ServerApi server) {
             wanted.correct(server, member);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(onMember(wanted, member).isCreatedWith(ownKeys(wanted, member)));
         }
     }
 
     private record Create(
             DefinitionRequest wanted, Map<String, String> common, List<String> members)
-            implements CreationTask {
+            implements CreationTask, Expecting {
         private static final int AT_ONCE = 8;
         private static final int NAMED = 10;
 
@@ -283,6 +333,18 @@ public record DefinitionPlan(
             } catch (ClientException unreachable) {
                 return false;
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var created = Values.with(kept(wanted, common), "status", Presence.CREATED);
+            return Stream.concat(
+                            Stream.of(onMember(wanted, "").isCreatedWith(created)),
+                            members.stream()
+                                    .map(member ->
+                                            onMember(wanted, member)
+                                                    .has(Map.of("status", Presence.CREATED))))
+                    .toList();
         }
     }
 }

@@ -13,6 +13,9 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClientSource;
@@ -189,7 +192,7 @@ public record ImageImport(
 
     private record Fetch(
             Source source, String project, String alias, AtomicReference<String> uploaded)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             run(server, _ -> {});
@@ -198,7 +201,7 @@ public record ImageImport(
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             var arrived = Objects.requireNonNull(uploaded.get());
-            if (!arrived.isEmpty()) {
+            if (!arrived.isEmpty() && !alias.isEmpty()) {
                 name(server, arrived);
                 return;
             }
@@ -219,10 +222,12 @@ public record ImageImport(
                         name(server, copy(server, cluster, name, connector, share));
                 case Source.Published published ->
                         OperationWaiter.finish(
-                                server,
-                                server.images().create(project, request(published)),
-                                TIMEOUT,
-                                share);
+                                        server,
+                                        server.images().create(project, request(published)),
+                                        TIMEOUT,
+                                        share)
+                                .filter(_ -> alias.isEmpty())
+                                .ifPresent(ended -> uploaded.set(ended.text("fingerprint")));
             }
         }
 
@@ -280,10 +285,9 @@ public record ImageImport(
         /// alias.
         private void name(ServerApi server, Accepted accepted) {
             var ended = OperationWaiter.finish(server, accepted, TIMEOUT);
+            ended.ifPresent(operation -> uploaded.set(operation.text("fingerprint")));
             if (ended.isPresent() && !alias.isEmpty()) {
-                var fingerprint = ended.get().text("fingerprint");
-                uploaded.set(fingerprint);
-                name(server, fingerprint);
+                name(server, ended.get().text("fingerprint"));
             }
         }
 
@@ -296,6 +300,19 @@ public record ImageImport(
                         Phrase.of("definitions.import.unnamed", alias),
                         FailedException.wordsOf(refusal));
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var image =
+                    StoredObjects.ifPresent(
+                            Phrase.of("stored.image"),
+                            now ->
+                                    now.server().images().list(project).stream()
+                                            .anyMatch(one ->
+                                                    one.fingerprint().equals(uploaded.get())));
+            return List.of(
+                    (alias.isEmpty() ? image : StoredObjects.alias(project, alias)).exists());
         }
     }
 }

@@ -3,10 +3,14 @@ package dev.pileus.model.definitions;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Map;
 
 /// Adds or removes an image alias.
 public record ImageNaming(
@@ -39,7 +43,8 @@ public record ImageNaming(
                         new Change(image, alias, isRemoval)));
     }
 
-    private record Change(Entity.Image image, String alias, boolean isRemoval) implements Task {
+    private record Change(Entity.Image image, String alias, boolean isRemoval)
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             if (isRemoval) {
@@ -51,6 +56,15 @@ public record ImageNaming(
                                 image.project(),
                                 new ImageAlias(alias, "", image.fingerprint(), type));
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var stored = StoredObjects.alias(image.project(), alias);
+            return List.of(
+                    isRemoval
+                            ? stored.isGone()
+                            : stored.has(Map.of("fingerprint", image.fingerprint())));
         }
     }
 }

@@ -4,6 +4,11 @@ import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Project.NewProject;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -67,7 +72,7 @@ public record ProfileOrProject(
     }
 
     private record Make(Entity wanted, String description, Map<String, String> config)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             switch (wanted) {
@@ -80,6 +85,16 @@ public record ProfileOrProject(
                         server.projects().create(new NewProject(name, description, config));
                 default -> throw new IllegalArgumentException("Cannot create " + wanted);
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var stored =
+                    wanted instanceof Entity.Profile profile
+                            ? StoredObjects.editable(ResourceKinds.PROFILE, profile)
+                            : StoredObjects.editable(
+                                    ResourceKinds.PROJECT, new Entity.Project(wanted.name()));
+            return List.of(stored.isCreatedWith(Values.with(config, "description", description)));
         }
     }
 }

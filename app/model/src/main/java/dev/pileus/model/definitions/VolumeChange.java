@@ -9,9 +9,15 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -181,7 +187,7 @@ public record VolumeChange(
     }
 
     private record Change(Kind kind, String pool, StorageVolume volume, String target, String path)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             var volumes = server.volumes();
@@ -268,6 +274,50 @@ public record VolumeChange(
                     server,
                     server.instances().update(key.project(), key.name(), update, present.etag()),
                     TIMEOUT);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var here = stored(pool, volume.name(), volume.location());
+            var there = stored(pool, volume.name(), target);
+            return switch (kind) {
+                case CREATE ->
+                        List.of(
+                                there.isCreatedWith(
+                                        Values.with(
+                                                volume.config(),
+                                                "content_type",
+                                                volume.contentType())));
+                case ATTACH -> List.of(attachment().exists());
+                case DETACH -> List.of(attachment().isGone());
+                case RESIZE -> List.of(here.has(Map.of("size", target)));
+                case SNAPSHOT -> List.of(snapshot().exists());
+                case REVERT -> List.of(here.exists());
+                case FORGET -> List.of(snapshot().isGone());
+                case COPY -> {
+                    var place = path.split("/", 2);
+                    yield List.of(stored(place[0], place[1], target).exists());
+                }
+                case MOVE -> List.of(there.exists(), here.isGone());
+                case DELETE -> List.of(here.isGone());
+            };
+        }
+
+        private Stored stored(String inPool, String name, String member) {
+            return StoredObjects.volume(new Entity.Volume(inPool, volume.project(), name, member));
+        }
+
+        private Stored attachment() {
+            return StoredObjects.attachment(
+                    instance(target),
+                    volume.name(),
+                    device -> isOf(pool, volume, device.getValue()));
+        }
+
+        private Stored snapshot() {
+            return StoredObjects.ifPresent(
+                    Phrase.verbatim(title(volume) + "/" + target),
+                    now -> now.server().volumes().snapshots(pool, volume).contains(target));
         }
     }
 }

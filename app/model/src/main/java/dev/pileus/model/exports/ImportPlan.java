@@ -11,6 +11,9 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleConsumer;
 
 /// Creates an instance or a custom volume from an archive on this computer.
@@ -153,7 +157,8 @@ public record ImportPlan(
                 .line();
     }
 
-    private record Upload(Entity subject, Path file, String pool, String member) implements Task {
+    private record Upload(Entity subject, Path file, String pool, String member)
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             run(server, _ -> {});
@@ -209,10 +214,22 @@ public record ImportPlan(
                 throw failure;
             }
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var stored =
+                    subject instanceof Entity.Volume
+                            ? StoredObjects.volume(
+                                    new Entity.Volume(
+                                            pool, subject.project(), subject.name(), member))
+                            : StoredObjects.instance(
+                                    new InstanceKey(subject.project(), subject.name()));
+            return List.of(stored.exists());
+        }
     }
 
     /// Moves the imported instance to the chosen member, unless it was created there.
-    private record Move(InstanceKey instance, String member) implements Task {
+    private record Move(InstanceKey instance, String member) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             var calls = server.instances();
@@ -222,6 +239,11 @@ public record ImportPlan(
                         calls.move(instance.project(), instance.name(), member, false),
                         TIMEOUT);
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.instance(instance).has(Map.of("location", member)));
         }
     }
 }

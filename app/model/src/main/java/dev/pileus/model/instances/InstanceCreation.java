@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.NewInstance;
+import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
@@ -13,6 +14,11 @@ import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.internal.instances.InstanceNameRule;
 import dev.pileus.model.internal.instances.StartLog;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
@@ -194,11 +200,29 @@ public record InstanceCreation(
                 : StepPlan.super.failure(step);
     }
 
-    private record Create(String project, NewInstance wanted, String target) implements Task {
+    private record Create(String project, NewInstance wanted, String target)
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             OperationWaiter.finish(
                     server, server.instances().create(project, wanted, target), TIMEOUT);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var sent =
+                    Values.of(
+                            SharedConfig.of(
+                                    new ProfileUpdate(
+                                            wanted.description(),
+                                            wanted.config(),
+                                            wanted.devices())));
+            // Servers set these keys from the image, and for each new instance.
+            sent.keySet().removeIf(key -> key.startsWith("volatile.") || key.startsWith("image."));
+            sent.put("location", target.startsWith("@") ? "" : target);
+            return List.of(
+                    StoredObjects.instance(new InstanceKey(project, wanted.name()))
+                            .isCreatedWith(sent));
         }
     }
 

@@ -10,6 +10,9 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -146,7 +149,7 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
                 .toList();
     }
 
-    private record Delete(Doomed instance) implements Task {
+    private record Delete(Doomed instance) implements Task, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
         @Override
@@ -188,6 +191,11 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
             OperationWaiter.finish(
                     server, server.instances().change(key.project(), key.name(), stop), TIMEOUT);
             return true;
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.instance(instance.key()).isGone());
         }
     }
 }

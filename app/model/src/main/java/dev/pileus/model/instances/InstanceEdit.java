@@ -1,19 +1,28 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /// Renames an instance, or creates, restores or deletes a snapshot. With several instances, each
 /// gets a snapshot of the same name.
@@ -156,7 +165,7 @@ public record InstanceEdit(
     }
 
     private record Edit(Kind kind, InstanceKey instance, String name, List<String> volumes)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             var calls = server.instances();
@@ -194,6 +203,41 @@ public record InstanceEdit(
                         }
                     };
             OperationWaiter.finish(server, accepted, TIMEOUT);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var snapshot =
+                    StoredObjects.ifPresent(
+                            Phrase.verbatim(instance.title() + "/" + name),
+                            now -> snapshot(now).isPresent());
+            var stored = StoredObjects.instance(instance);
+            return switch (kind) {
+                case RENAME ->
+                        List.of(
+                                StoredObjects.instance(new InstanceKey(instance.project(), name))
+                                        .exists());
+                case SNAPSHOT -> List.of(snapshot.exists());
+                case REVERT ->
+                        List.of(
+                                new Stored.WithBaseline(
+                                        stored.exists(),
+                                        before -> stored.has(restoredKeys(before))));
+                case FORGET -> List.of(snapshot.isGone());
+            };
+        }
+
+        private Optional<InstanceSnapshot> snapshot(Reading now) {
+            return now.server().instances().snapshots(instance.project(), instance.name()).stream()
+                    .filter(one -> one.name().equals(name))
+                    .findFirst();
+        }
+
+        private Map<String, String> restoredKeys(Reading before) {
+            var keys =
+                    new HashMap<>(snapshot(before).map(InstanceSnapshot::config).orElse(Map.of()));
+            keys.keySet().removeIf(key -> key.startsWith("volatile."));
+            return keys;
         }
     }
 }

@@ -7,6 +7,15 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,43 +64,82 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
 
     /// Sets the server's addresses. Registers the new address with the client first, since the
     /// server may then listen only there.
-    private record Listen(NewCluster wanted) implements Task {
+    private record Listen(NewCluster wanted) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.members().expectAt(List.of(Endpoint.parse("https://" + wanted.address())));
             wanted.config().forEach((key, value) -> server.server().set(Map.of(key, value)));
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.server().has(wanted.config()));
+        }
     }
 
-    private record AddPool(String driver) implements Task {
+    private record AddPool(String driver) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.storagePools().create(new NewStoragePool(NewCluster.POOL, driver, "", Map.of()));
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.resource(
+                                    ResourceKinds.POOL, new Entity.StoragePool(NewCluster.POOL))
+                            .exists());
+        }
     }
 
-    private record AddBridge(String name) implements Task {
+    private record AddBridge(String name) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.networks().create(PROJECT, new NewNetwork(name, "bridge", "", Map.of()));
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.resource(ResourceKinds.NETWORK, new Entity.Network(PROJECT, name))
+                            .exists());
+        }
     }
 
     /// Adds devices to the default profile, so that new instances get them.
-    private record Offer(Map<String, Map<String, String>> devices) implements Task {
+    private record Offer(Map<String, Map<String, String>> devices) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.profiles().change(PROJECT, "default", new ProfileUpdate("", Map.of(), devices));
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.editable(
+                                    ResourceKinds.PROFILE, new Entity.Profile(PROJECT, "default"))
+                            .has(
+                                    Values.of(
+                                            SharedConfig.of(
+                                                    new ProfileUpdate("", Map.of(), devices)))));
+        }
     }
 
     /// Enables clustering, then reads the new certificate at once over the connection that is still
-    /// open: a new connection would not trust it.
+    /// open: a new connection would not trust it. The earlier steps are therefore read back first.
     private record Form(String name, Consumer<String> presented) implements Task {
         @Override
         public void run(ServerApi server) {
+            var readBack = ReadBack.current();
+            readBack.confirm();
             OperationWaiter.finish(server, server.cluster().bootstrap(name), TIMEOUT);
-            presented.accept(server.server().get().environment().certificate());
+            var formed = server.server().get().environment();
+            presented.accept(formed.certificate());
+            readBack.found(
+                    formed.serverClustered()
+                            ? Finding.holds(Phrase.of("stored.clustered"))
+                            : Finding.differs(
+                                    Phrase.of("stored.standalone"), Phrase.of("stored.remedy")));
         }
     }
 }

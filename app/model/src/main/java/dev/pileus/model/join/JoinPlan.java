@@ -7,6 +7,10 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -104,7 +108,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
     }
 
     private record Issue(JoinInvitation.Request wanted, Consumer<JoinInvitation> issued)
-            implements Task {
+            implements Task, Expecting {
         /// How long a joining server's stored failure domain and groups are kept after its token
         /// has expired.
         private static final Duration KEPT = Duration.ofDays(1);
@@ -133,6 +137,11 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
             server.server().set(config);
             issued.accept(new JoinInvitation(placement, token));
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(TokenRevocation.token(wanted.name()).exists());
+        }
     }
 
     private record Join(RemoteJoin remote, JoinRequest wanted, Consumer<RemoteJoin.Problem> failed)
@@ -155,7 +164,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
     }
 
     private record Assign(JoinPlacement placement, Consumer<ClientException> failed)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             try {
@@ -171,12 +180,27 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
                 throw refusal;
             }
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var place =
+                    Values.withSet(
+                            Map.of("failure_domain", placement.failureDomain()),
+                            "groups",
+                            placement.groups());
+            return List.of(StoredObjects.member(placement.name()).has(place));
+        }
     }
 
-    private record Forget(String name) implements Task {
+    private record Forget(String name) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.server().set(Map.of(JoinPlacement.key(name), ""));
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.server().has(Map.of(JoinPlacement.key(name), "")));
         }
     }
 }

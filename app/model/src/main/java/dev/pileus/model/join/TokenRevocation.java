@@ -4,6 +4,10 @@ import dev.pileus.api.Certificate;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -59,10 +63,23 @@ public record TokenRevocation(String name, StockCommands commands) implements St
         }
     }
 
-    private record Revoke(String name) implements Task {
+    static Stored token(String name) {
+        return StoredObjects.ifPresent(
+                Phrase.of("stored.token", name),
+                now ->
+                        now.server().joinTokens().list().stream()
+                                .anyMatch(token -> token.serverName().equals(name)));
+    }
+
+    private record Revoke(String name) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             revoke(server, name);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(token(name).isGone());
         }
     }
 }

@@ -6,15 +6,20 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// Sends the API requests that create, change or delete a cluster group for a [GroupEdit].
-record GroupEditTask(GroupEdit edit) implements Task {
+record GroupEditTask(GroupEdit edit) implements Task, Expecting {
     @Override
     public void run(ServerApi server) {
         var gone = new ArrayList<String>();
@@ -105,5 +110,21 @@ record GroupEditTask(GroupEdit edit) implements Task {
 
     private static void setGroups(ServerApi server, String member, List<String> groups) {
         server.members().change(member, old -> old.withGroups(groups));
+    }
+
+    @Override
+    public List<Postcondition> postconditions() {
+        var before = edit.before().map(Values::of).orElse(Map.of());
+        return List.of(
+                edit.after()
+                        .map(after ->
+                                stored(after.name()).has(Values.changed(before, Values.of(after))))
+                        .orElseGet(() -> stored(edit.name()).isGone()));
+    }
+
+    private static Stored stored(String name) {
+        return new Stored(
+                Phrase.verbatim(name),
+                now -> Optional.of(Values.of(now.server().groups().get(name).value())));
     }
 }

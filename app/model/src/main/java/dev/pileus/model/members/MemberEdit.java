@@ -7,6 +7,10 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
@@ -332,7 +336,7 @@ public record MemberEdit(
     /// Applies a change to a member's current settings on the server.
     ///
     /// @param undoes whether this is an undo, which fails rather than overwrite a later change
-    private record Update(Change change, boolean undoes) implements Task {
+    private record Update(Change change, boolean undoes) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.members()
@@ -345,6 +349,16 @@ public record MemberEdit(
                                 }
                                 return change.applyTo(present);
                             });
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.member(change.member())
+                            .has(
+                                    Values.changed(
+                                            Values.of(change.before()),
+                                            Values.of(change.after()))));
         }
     }
 }

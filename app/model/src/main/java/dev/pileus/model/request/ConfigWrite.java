@@ -4,13 +4,20 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Set;
 
 /// Sends a [ConfigChange] to the server.
-record ConfigWrite(ConfigChange change) implements StepPlan.Task {
+record ConfigWrite(ConfigChange change) implements StepPlan.Task, Expecting {
 
     @Override
     public void run(ServerApi server) {
@@ -51,5 +58,31 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
             throw new StepPlan.FailedException(
                     Phrase.of("members.edit.ceph", ServiceAddress.KEY, member));
         }
+    }
+
+    @Override
+    public List<Postcondition> postconditions() {
+        return List.of(
+                switch (change) {
+                    case ConfigChange.OfMember(var subject, var update, _) ->
+                            StoredObjects.member(subject.name()).isReplacedBy(Values.of(update));
+                    case ConfigChange.OfInstance(var subject, var update, _) ->
+                            replaced(new EditableInstance(), subject, update);
+                    case ConfigChange.OfPool(var subject, var update, _) ->
+                            replaced(ResourceKinds.POOL, subject, update);
+                    case ConfigChange.OfNetwork(var subject, var update, _) ->
+                            replaced(ResourceKinds.NETWORK, subject, update);
+                    case ConfigChange.OfProfile(var subject, var update, _) ->
+                            replaced(ResourceKinds.PROFILE, subject, update);
+                    case ConfigChange.OfProject(var subject, var update, _) ->
+                            replaced(ResourceKinds.PROJECT, subject, update);
+                    case ConfigChange.OfImage(var subject, var update, _) ->
+                            StoredObjects.image(subject).isReplacedBy(Values.of(update));
+                });
+    }
+
+    private static <S extends Subject, U extends Record> Postcondition replaced(
+            Editable<S, ?, U> kind, S subject, U update) {
+        return StoredObjects.editable(kind, subject).isReplacedBy(Values.of(kind.toFields(update)));
     }
 }

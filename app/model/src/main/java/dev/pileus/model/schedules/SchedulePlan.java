@@ -4,6 +4,9 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -103,7 +106,7 @@ public record SchedulePlan(
                         new Write(subject, changes)));
     }
 
-    private record Write(Entity subject, Map<String, String> changes) implements Task {
+    private record Write(Entity subject, Map<String, String> changes) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             if (subject instanceof Entity.Volume(var pool, var project, var name, var member)) {
@@ -137,6 +140,16 @@ public record SchedulePlan(
                     server.instances()
                             .update(subject.project(), subject.name(), update, present.etag()),
                     TIMEOUT);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var stored =
+                    subject instanceof Entity.Volume volume
+                            ? StoredObjects.volume(volume)
+                            : StoredObjects.instance(
+                                    new InstanceKey(subject.project(), subject.name()));
+            return List.of(stored.has(changes));
         }
     }
 }

@@ -1,31 +1,20 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.text.Phrase;
-import java.util.regex.Pattern;
 
 /// Recognizes the values of server keys that must not be shown.
 public final class SecretValues {
-
-    private static final Pattern SECRET_KEY =
-            Pattern.compile(
-                    "(?i).*(password|passwd|passphrase|secret).*|.*[._-](token|key|credential)"
-                            + "|acme\\.provider\\.environment");
-
-    /// Matches a URL that holds a password, such as that of a proxy.
-    private static final Pattern WITH_PASSWORD =
-            Pattern.compile("(\\w+://)?[^/@\\s:]*:[^/@\\s]+@\\S+");
-
-    private static final int LONGEST_SHOWN = 60;
 
     private SecretValues() {}
 
     /// Returns whether every value of a key is a secret.
     public static boolean isSecret(String key) {
-        return !key.endsWith("public_key") && SECRET_KEY.matcher(key).matches();
+        return Secrets.isSecretKey(key);
     }
 
     public static boolean isSecret(String key, String value) {
-        return !value.isEmpty() && (isSecret(key) || WITH_PASSWORD.matcher(value).matches());
+        return Secrets.isServerSecret(key, value);
     }
 
     /// Returns whether a server reports only that the key is set, in place of its value.
@@ -45,11 +34,6 @@ public final class SecretValues {
         if (isSecret(key, value)) {
             return Phrase.of("settings.value.secret");
         }
-        long lines = value.lines().count();
-        if (lines > 1) {
-            return Phrase.of("settings.value.lines", lines);
-        }
-        return Phrase.verbatim(
-                value.length() > LONGEST_SHOWN ? value.substring(0, LONGEST_SHOWN) + "…" : value);
+        return Secrets.shortened(value);
     }
 }

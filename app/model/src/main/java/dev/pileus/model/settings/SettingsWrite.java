@@ -5,15 +5,21 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes keys of one scope in one request, unless one of them has changed meanwhile.
 ///
 /// @param member empty for the cluster-wide keys
-record SettingsWrite(String member, List<SettingChange> changes) implements StepPlan.Task {
+record SettingsWrite(String member, List<SettingChange> changes)
+        implements StepPlan.Task, Expecting {
 
     private static final int ATTEMPTS = 3;
     private static final int PRECONDITION_FAILED = 412;
@@ -78,5 +84,29 @@ record SettingsWrite(String member, List<SettingChange> changes) implements Step
     private static boolean isOutdated(ClientException refusal) {
         return refusal.failure() instanceof Failure.Refused refused
                 && refused.status() == PRECONDITION_FAILED;
+    }
+
+    @Override
+    public List<Postcondition> postconditions() {
+        var sent = new HashMap<String, String>();
+        changes.forEach(change -> sent.put(change.key(), change.after()));
+        var name =
+                member.isEmpty()
+                        ? Phrase.of("stored.server")
+                        : Phrase.of("stored.serverOf", member);
+        var saved =
+                new Stored(
+                                name,
+                                now ->
+                                        Optional.of(
+                                                SettingSpelling.read(now.server(), member, sent)))
+                        .has(sent);
+        var cutOff =
+                Finding.notConfirmed(
+                        Phrase.of("readback.unread", saved.expected()), Phrase.of("stored.cutOff"));
+        return List.of(
+                changes.stream().anyMatch(KeyCautions::canLockOut)
+                        ? Stored.ifUnread(saved, _ -> Optional.of(cutOff.soFar()))
+                        : saved);
     }
 }

@@ -4,6 +4,9 @@ import dev.pileus.api.Warning;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -111,7 +114,7 @@ public record WarningChange(Kind kind, List<Target> warnings, StockCommands comm
                 : List.of();
     }
 
-    private record Request(Kind kind, String uuid) implements Task {
+    private record Request(Kind kind, String uuid) implements Task, Expecting {
         /// Acknowledges or deletes the warning. Ignores 404, since servers delete resolved warnings
         /// by themselves.
         @Override
@@ -126,6 +129,21 @@ public record WarningChange(Kind kind, List<Target> warnings, StockCommands comm
                     throw refusal;
                 }
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var name =
+                    Phrase.of(kind == Kind.DELETE ? "stored.warning" : "stored.newWarning", uuid);
+            return List.of(
+                    StoredObjects.ifPresent(
+                                    name,
+                                    now ->
+                                            now.shared(server -> server.warnings().list()).stream()
+                                                    .anyMatch(one ->
+                                                            one.uuid().equals(uuid)
+                                                                    && kind.appliesTo(one)))
+                            .isGone());
         }
     }
 }

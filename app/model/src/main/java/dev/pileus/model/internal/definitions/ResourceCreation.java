@@ -4,9 +4,13 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -23,7 +27,7 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
     }
 
     /// One resource to create, with its writable part.
-    public record Item(Subject subject, Record content) implements Task {
+    public record Item(Subject subject, Record content) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             create(ResourceKinds.collectionOf(subject), server);
@@ -33,6 +37,18 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
                 CollectionKind<S, ?, U> kind, ServerApi server) {
             var types = kind.descriptor();
             kind.create(server, types.subject().cast(subject), types.writable().cast(content));
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(created(ResourceKinds.collectionOf(subject)));
+        }
+
+        private <S extends Subject, U extends Record> Postcondition created(
+                CollectionKind<S, ?, U> kind) {
+            var types = kind.descriptor();
+            return StoredObjects.editable(kind, types.subject().cast(subject))
+                    .isCreatedWith(Values.of(kind.toFields(types.writable().cast(content))));
         }
     }
 

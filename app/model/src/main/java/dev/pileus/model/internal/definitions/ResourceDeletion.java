@@ -5,9 +5,12 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -182,10 +185,15 @@ public record ResourceDeletion(
     }
 
     private record Delete<S extends Subject>(ResourceKind<S, ?, ?> kind, S subject)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             kind.delete(server, subject);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.resource(kind, subject).isGone());
         }
     }
 }

@@ -15,8 +15,8 @@ import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -266,8 +266,8 @@ public record SharedEdit(
                     var values =
                             Phrase.of(
                                     "settings.plan.values",
-                                    shown(name, change.before().getOrDefault(key, "")),
-                                    shown(name, change.after().getOrDefault(key, "")));
+                                    Secrets.shown(name, change.before().getOrDefault(key, "")),
+                                    Secrets.shown(name, change.after().getOrDefault(key, "")));
                     return new PlanSheet.Row(
                             step, name, messages.text(values), "", "", "", Tone.OK);
                 });
@@ -289,12 +289,6 @@ public record SharedEdit(
         return lines.isEmpty()
                 ? List.of(Phrase.of("config.list.order", String.join("; ", after)))
                 : lines;
-    }
-
-    private static Phrase shown(String key, String value) {
-        return SecretSettings.isSecret(key, value)
-                ? Phrase.of("settings.value.secret")
-                : SecretValues.shown("", value);
     }
 
     @Override

@@ -4,9 +4,13 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.Values;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -22,7 +26,7 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         S subject,
         List<FieldChange> changes,
         Optional<Versioned<SharedConfig>> base)
-        implements StepPlan.Task {
+        implements StepPlan.Task, Expecting {
     public SharedWrite {
         changes = List.copyOf(changes);
     }
@@ -119,5 +123,18 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
                                         change.before()))
                         .toList(),
                 Optional.empty());
+    }
+
+    @Override
+    public List<Postcondition> postconditions() {
+        var before = SharedConfig.EMPTY.with(changes.stream().map(FieldChange::reversed).toList());
+        var stored =
+                new Stored(
+                        Phrase.verbatim(subject.name()),
+                        now -> Optional.of(Values.of(read(now.server()))));
+        return List.of(
+                stored.has(
+                        Values.changed(
+                                Values.of(before), Values.of(SharedConfig.EMPTY.with(changes)))));
     }
 }

@@ -3,7 +3,9 @@ package dev.pileus.model.internal.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
+import java.util.List;
 
 /// One background operation on the root disk of an instance. Implemented by records.
 interface DiskOperation {
@@ -13,4 +15,6 @@ interface DiskOperation {
     void check(ServerApi server, Instance now);
 
     Accepted begin(ServerApi server, InstanceKey instance);
+
+    List<Postcondition> postconditions(InstanceKey instance);
 }

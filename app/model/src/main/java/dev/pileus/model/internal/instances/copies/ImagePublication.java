@@ -7,6 +7,8 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.images.LocalImages;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -76,6 +78,11 @@ public record ImagePublication(String snapshot, String alias, String description
                 .anyMatch(taken -> taken.name().equals(alias))) {
             throw new StepPlan.FailedException(Phrase.of("instances.name.taken", alias));
         }
+    }
+
+    @Override
+    public List<Postcondition> postconditions(InstanceKey instance) {
+        return List.of(StoredObjects.alias(instance.project(), alias).exists());
     }
 
     @Override

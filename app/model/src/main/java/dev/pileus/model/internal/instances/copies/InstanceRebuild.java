@@ -7,11 +7,14 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.internal.images.LocalImages;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
+import java.util.Map;
 
 /// Replaces the root disk of an instance with an image. Incus checks neither the protection of the
 /// instance nor the architecture of the image before it deletes the disk, so the plan does.
@@ -93,6 +96,12 @@ public record InstanceRebuild(InstanceSource source, boolean keepsSnapshots)
                         && !server.instances().snapshots(now.project(), now.name()).isEmpty())) {
             throw OfflineTask.changed(now);
         }
+    }
+
+    @Override
+    public List<Postcondition> postconditions(InstanceKey instance) {
+        var image = Map.of("volatile.base_image", source.isElsewhere() ? "" : source.fingerprint());
+        return List.of(StoredObjects.instance(instance).isCreatedWith(image));
     }
 
     @Override

@@ -9,10 +9,13 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.DoubleConsumer;
 
 /// Checks, shuts the instance down if planned, and runs an operation on its disk. These are one
@@ -20,7 +23,7 @@ import java.util.function.DoubleConsumer;
 ///
 /// @param createdAt tells the planned instance from a later one of the same name
 record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOperation operation)
-        implements Task {
+        implements Task, Expecting {
     private static final Duration TIMEOUT = Duration.ofHours(6);
     private static final int SECONDS_TO_STOP = 120;
 
@@ -124,5 +127,10 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
                 server,
                 server.instances().change(instance.project(), instance.name(), change),
                 TIMEOUT);
+    }
+
+    @Override
+    public List<Postcondition> postconditions() {
+        return operation.postconditions(instance);
     }
 }

@@ -4,13 +4,16 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Remark;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Moves the root disk of an instance and its snapshots to another pool of the same member.
@@ -97,6 +100,13 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
             throw OfflineTask.changed(now);
         }
         losses.check(server, now);
+    }
+
+    @Override
+    public List<Postcondition> postconditions(InstanceKey instance) {
+        return List.of(
+                StoredObjects.instance(instance, one -> Map.of("pool", rootPool(one)))
+                        .has(Map.of("pool", pool)));
     }
 
     @Override

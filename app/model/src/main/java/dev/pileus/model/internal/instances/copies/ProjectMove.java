@@ -5,6 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
@@ -134,6 +136,13 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
     @Override
     public void check(ServerApi server, Instance now) {
         losses.check(server, now);
+    }
+
+    @Override
+    public List<Postcondition> postconditions(InstanceKey instance) {
+        return List.of(
+                StoredObjects.instance(new InstanceKey(project, instance.name())).exists(),
+                StoredObjects.instance(instance).isGone());
     }
 
     @Override

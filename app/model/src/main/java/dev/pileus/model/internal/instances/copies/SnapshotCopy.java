@@ -7,8 +7,11 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -66,6 +69,13 @@ public record SnapshotCopy(
         if (!read(server, now).expandedDevices().equals(devices)) {
             throw OfflineTask.changed(now);
         }
+    }
+
+    @Override
+    public List<Postcondition> postconditions(InstanceKey instance) {
+        return List.of(
+                StoredObjects.instance(new InstanceKey(instance.project(), name))
+                        .isCreatedWith(Map.of("location", target)));
     }
 
     private InstanceSnapshot read(ServerApi server, Instance now) {

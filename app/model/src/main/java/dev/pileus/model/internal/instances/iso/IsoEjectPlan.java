@@ -6,6 +6,9 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -93,7 +96,8 @@ public record IsoEjectPlan(
     }
 
     /// Checks the device again, so that a stale plan never detaches a data disk.
-    private record Eject(InstanceKey instance, String device, String source) implements Task {
+    private record Eject(InstanceKey instance, String device, String source)
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             var present = server.instances().get(instance.project(), instance.name());
@@ -110,6 +114,18 @@ public record IsoEjectPlan(
                     server.instances()
                             .update(instance.project(), instance.name(), update, present.etag()),
                     TIMEOUT);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.attachment(
+                                    instance,
+                                    source,
+                                    one ->
+                                            one.getKey().equals(device)
+                                                    && source.equals(one.getValue().get("source")))
+                            .isGone());
         }
     }
 }

@@ -10,6 +10,9 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -21,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
@@ -109,7 +113,7 @@ public record IsoUploadPlan(
                         new Upload(volume, file)));
     }
 
-    private record Upload(Entity.Volume volume, Path file) implements Task {
+    private record Upload(Entity.Volume volume, Path file) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             run(server, _ -> {});
@@ -152,6 +156,12 @@ public record IsoUploadPlan(
             } catch (IOException unreadable) {
                 throw new FailedException(ArchiveTransfer.reason(unreadable));
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(
+                    StoredObjects.volume(volume).has(Map.of("content_type", StorageVolume.ISO)));
         }
     }
 }
