@@ -1,5 +1,6 @@
 package dev.pileus.model.access;
 
+import dev.pileus.client.Failure;
 import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.Stored;
@@ -52,6 +53,8 @@ final class TrustStore {
                 stated,
                 failure ->
                         Optional.of(Finding.holds(Phrase.of("stored.refused")))
-                                .filter(_ -> failure.isRefusal(FORBIDDEN)));
+                                .filter(_ ->
+                                        failure.failure() instanceof Failure.NotTrusted
+                                                || failure.isRefusal(FORBIDDEN)));
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.internal.instances.InstanceNameRule;
 import dev.pileus.model.internal.instances.StartLog;
@@ -226,7 +227,7 @@ public record InstanceCreation(
         }
     }
 
-    private record Start(InstanceKey instance) implements Task {
+    private record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             var start = new InstanceStateChange("start", -1, false, false);
@@ -236,6 +237,11 @@ public record InstanceCreation(
             } catch (FailedException failure) {
                 throw StartLog.explain(failure, server, instance);
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(ExpectedInstance.running(instance, false));
         }
     }
 }

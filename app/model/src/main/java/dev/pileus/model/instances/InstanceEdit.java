@@ -7,6 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
@@ -222,9 +223,23 @@ public record InstanceEdit(
                         List.of(
                                 new Stored.WithBaseline(
                                         stored.exists(),
-                                        before -> stored.has(restoredKeys(before))));
+                                        before -> stored.has(restoredKeys(before))),
+                                new Stored.WithBaseline(
+                                        stored.exists(),
+                                        before ->
+                                                runs(before)
+                                                        ? ExpectedInstance.running(instance, false)
+                                                        : stored.exists()));
                 case FORGET -> List.of(snapshot.isGone());
             };
+        }
+
+        private boolean runs(Reading now) {
+            return now.server()
+                    .instances()
+                    .get(instance.project(), instance.name())
+                    .value()
+                    .isRunning();
         }
 
         private Optional<InstanceSnapshot> snapshot(Reading now) {

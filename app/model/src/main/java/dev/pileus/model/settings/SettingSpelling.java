@@ -15,11 +15,19 @@ import java.util.function.Supplier;
 final class SettingSpelling {
     private static final Set<String> OFF = Set.of("false", "0", "no", "off");
 
+    /// Further defaults of LXD 5.0, which has no metadata.
+    private static final Map<String, String> UNDESCRIBED =
+            Map.of(
+                    "network.ovn.northbound_connection",
+                    "unix:/var/run/ovn/ovnnb_db.sock",
+                    "candid.expiry",
+                    "3600");
+
     private SettingSpelling() {}
 
-    /// Reads a member's keys, and spells each value as it was sent if it means the same; blocks.
-    static Map<String, String> read(ServerApi api, String member, Map<String, String> sent) {
-        var server = api.server().get(member).value();
+    /// Returns a server's keys, with each value spelled as it was sent if it means the same. May
+    /// read the metadata.
+    static Map<String, String> asSent(ServerApi api, Server server, Map<String, String> sent) {
         var values = new HashMap<>(server.config());
         sent.forEach((key, value) -> {
             var stored = values.getOrDefault(key, "");
@@ -45,10 +53,10 @@ final class SettingSpelling {
 
     /// Returns the default in the server's metadata; empty if there is none.
     private static String described(ServerApi api, Server server, String key) {
-        return SettingCatalog.of(api.server().configKeys(server), Capabilities.of(server))
-                .find(key)
-                .map(SettingKey::defaultText)
-                .orElse("");
+        var catalog = SettingCatalog.of(api.server().configKeys(server), Capabilities.of(server));
+        return catalog.described()
+                ? catalog.find(key).map(SettingKey::defaultText).orElse("")
+                : UNDESCRIBED.getOrDefault(key, "");
     }
 
     private static String normalized(String value) {

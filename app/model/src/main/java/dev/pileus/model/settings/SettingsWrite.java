@@ -1,5 +1,6 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.api.Server;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -8,6 +9,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -99,14 +101,23 @@ record SettingsWrite(String member, List<SettingChange> changes)
                                 name,
                                 now ->
                                         Optional.of(
-                                                SettingSpelling.read(now.server(), member, sent)))
+                                                SettingSpelling.asSent(
+                                                        now.server(), read(now), sent)))
                         .has(sent);
         var cutOff =
                 Finding.notConfirmed(
                         Phrase.of("readback.unread", saved.expected()), Phrase.of("stored.cutOff"));
+        // A server answers a client that it no longer trusts without any keys.
+        var trusted =
+                new Stored.Check(
+                        saved.expected(), now -> read(now).isTrusted() ? saved.check(now) : cutOff);
         return List.of(
                 changes.stream().anyMatch(KeyCautions::canLockOut)
-                        ? Stored.ifUnread(saved, _ -> Optional.of(cutOff.soFar()))
-                        : saved);
+                        ? Stored.ifUnread(trusted, _ -> Optional.of(cutOff.soFar()))
+                        : trusted);
+    }
+
+    private Server read(Reading now) {
+        return now.shared(server -> server.server().get(member).value(), member);
     }
 }

@@ -32,7 +32,6 @@ final class Spelling {
         }
         return sent.equals(stored)
                 || (key.equals("description") && sent.strip().equals(stored))
-                || (key.equals("failure_domain") && sent.isEmpty() && stored.equals("default"))
                 || (key.equals("location") && stored.equals("none"))
                 || (key.startsWith("volatile.") && sent.isEmpty());
     }

@@ -125,7 +125,8 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
                 });
     }
 
-    private record Check(Phrase expected, Function<Reading, Finding> comparison)
+    /// A postcondition with a comparison of its own.
+    public record Check(Phrase expected, Function<Reading, Finding> comparison)
             implements Postcondition {
         @Override
         public Finding check(Reading now) {

@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
@@ -35,10 +36,15 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
     }
 
     /// Starts an instance.
-    record Start(InstanceKey instance) implements Task {
+    record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             change(server, instance, "start");
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(ExpectedInstance.running(instance, true));
         }
     }
 
