@@ -256,7 +256,15 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         await(
                 Phrase.of("certificate.wait.replace"),
                 () -> {
-                    PlanRunner.of(connection).runOrThrow(plan, consent);
+                    try {
+                        PlanRunner.of(connection).runOrThrow(plan, consent);
+                    } catch (StepPlan.FailedException failure) {
+                        // A replaced certificate is pinned even if not every member presents it;
+                        // the last page names those.
+                        if (presented.isEmpty()) {
+                            throw failure;
+                        }
+                    }
                     var unsaved = remember(before, next.chain());
                     return new Page.Done(next, presented, remotesThatExpect(before), unsaved);
                 },

@@ -108,7 +108,11 @@ class ConfigChangeTest {
 
     @Test
     void triesAgainWhenTheVersionWasOutdated() throws Exception {
-        server.answers("GET /1.0/profiles/web", "{}")
+        // The editor reads once, and each attempt twice, before the profile is saved.
+        for (int read = 0; read < 5; read++) {
+            server.answers("GET /1.0/profiles/web", "{}");
+        }
+        server.answers("GET /1.0/profiles/web", "{\"description\":\"new\"}")
                 .refuses("PUT /1.0/profiles/web", 412, "ETag does not match")
                 .answers("PUT /1.0/profiles/web", "{}");
         var document =

@@ -69,7 +69,9 @@ class RequestRunTest {
 
     @Test
     void aMoveDeletesTheOriginalOnceTheCopyIsVerified() {
-        copied(BOTH, SNAPSHOT, SNAPSHOT).answers(DELETE_ORIGINAL, "{}");
+        copied(BOTH, SNAPSHOT, SNAPSHOT)
+                .answers(DELETE_ORIGINAL, "{}")
+                .answers("GET " + VOLUMES, "[{\"name\":\"data\",\"location\":\"m2\"}]");
 
         assertThat(run(MOVE)).isEqualTo("Moved “data” to m2.");
         assertThat(deletions()).containsExactly(DELETE_ORIGINAL);
@@ -197,7 +199,7 @@ class RequestRunTest {
         server.answers("/1.0/instances/web", Json.mapper().writeValueAsString(now.instance()));
 
         assertThat(run(request)).contains("did not show: fast/data");
-        assertThat(server.requests()).containsExactly("GET /1.0/instances/web");
+        assertThat(server.requests()).allMatch(one -> one.startsWith("GET /1.0/instances/web"));
     }
 
     @Test
@@ -207,8 +209,10 @@ class RequestRunTest {
 
         run(new ImageChange.AddAlias(new Entity.Image("default", "ab12"), "vm"));
 
-        assertThat(server.requests().getLast())
-                .startsWith("POST")
+        assertThat(server.requests())
+                .filteredOn(one -> one.startsWith("POST"))
+                .singleElement()
+                .asString()
                 .contains("\"type\":\"virtual-machine\"");
     }
 

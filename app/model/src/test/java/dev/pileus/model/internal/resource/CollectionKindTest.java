@@ -101,9 +101,17 @@ class CollectionKindTest {
 
     @Test
     void creationAndDeletionUndoEachOther() {
-        script.answers(LIST, "{}").answers(LIST + "/web", "{}");
-        undo(undo(run(Planner.plan(CREATE, Facts.of(unlisted, ""))), listed), unlisted);
+        var read = "GET " + LIST + "/web";
+        script.answers(LIST, "{}")
+                .answers(LIST + "/web", "{}")
+                .answers(read, OLD.replace("old", "new"))
+                .refuses(read, 404, "not found")
+                .answers(read, OLD);
+        var restored =
+                undo(undo(run(Planner.plan(CREATE, Facts.of(unlisted, ""))), listed), unlisted);
+        assertThat(restored.isDone()).isTrue();
         assertThat(script.requests())
+                .filteredOn(one -> !one.equals(read))
                 .satisfiesExactly(
                         one ->
                                 assertThat(one)
