@@ -62,12 +62,14 @@ record RestoreForecaster(
                 action == EvacuationAction.LIVE_MIGRATE ? UserImpact.STAYS_UP : UserImpact.RESTARTS;
         var planned = up ? running : stopped(instance);
         var prospect = starts.add(instance, List.of(member), ArrivalMode.of(planned));
+        // The console starts again what a failed restore has stopped on its current member.
+        boolean resumes = prospect == StartForecast.Prospect.COPY_FAILS && instance.isRunning();
         return new ReturnForecast(
                 instance.project(),
                 instance.name(),
                 up,
                 instance.location(),
-                starts.impact(instance, prospect, planned));
+                resumes ? UserImpact.LEFT_RUNNING : starts.impact(instance, prospect, planned));
     }
 
     private UserImpact stopped(Instance instance) {

@@ -326,8 +326,7 @@ class StartForecastTest {
 
         assertThat(describe(StartRisk.in(plan)))
                 .containsExactly("CERTAIN setting [m1]", "CERTAIN backups [m1]");
-        assertThat(plan.returning().getFirst().meanwhile())
-                .isEqualTo(UserImpact.STOPPED_BY_FAILURE);
+        assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(UserImpact.LEFT_RUNNING);
         assertThat(StartRisk.in(RestorePlan.of(image, "m1", RestoreMode.SKIP))).isEmpty();
     }
 
