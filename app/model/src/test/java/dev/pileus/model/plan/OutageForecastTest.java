@@ -247,7 +247,11 @@ class OutageForecastTest {
     }
 
     private static Scene cluster(Software software, String... members) {
-        var cluster = Scene.of(software, members).pool("local", "dir").network("br", "bridge");
+        var cluster =
+                Scene.of(software, members)
+                        .extension("network_forward")
+                        .pool("local", "dir")
+                        .network("br", "bridge");
         Stream.of(members)
                 .forEach(name ->
                         cluster.uses(name, 1, 1).member(name, "url", "https://" + name + ":8443"));

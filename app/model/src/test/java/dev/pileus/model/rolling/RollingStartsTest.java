@@ -2,10 +2,13 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RollingStartsTest {
@@ -33,6 +36,27 @@ class RollingStartsTest {
         assertThat(plan().obstacles()).isEmpty();
         assertThat(FakeConsole.texts(plan().cautions()))
                 .contains("db may not run on m2", "free memory");
+    }
+
+    @Test
+    void aForwardThatStaysBehindIsACaution() {
+        scene.network("br", "bridge")
+                .add(
+                        Guest.running("web")
+                                .device("eth0", "type=nic", "network=br", "ipv4.address=10.0.0.5"));
+        var forward = new BridgeForwards.Forward("m1", "192.0.2.1", "80/tcp", "10.0.0.5");
+        var bridge = new BridgeForwards.Bridge(List.of(forward), Map.of(), false);
+
+        var plan =
+                RollingPlan.of(
+                        FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")),
+                        Observations.add(scene.image(), new BridgeForwards(Map.of("br", bridge))));
+
+        assertThat(plan.obstacles()).isEmpty();
+        assertThat(FakeConsole.texts(plan.cautions()))
+                .contains(
+                        "when web moves to m2",
+                        "The forward 192.0.2.1 (port 80/tcp) of the bridge br stays on m1");
     }
 
     @Test

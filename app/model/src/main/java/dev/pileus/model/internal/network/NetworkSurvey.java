@@ -185,7 +185,7 @@ public record NetworkSurvey(
         try {
             return Optional.of(read.get());
         } catch (ClientException failure) {
-            LOG.debug("A part of a network stays unknown", failure);
+            LOG.debug("A part of a network stays unknown: {}", failure.getMessage());
             return Optional.empty();
         }
     }

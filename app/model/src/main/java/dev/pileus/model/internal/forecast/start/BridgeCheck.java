@@ -44,7 +44,9 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
         return BridgeForwards.of(image, nic.link())
                 .map(bridge ->
                         Stream.concat(forwards(arrival, nic, bridge), leases(arrival, nic, bridge)))
-                .orElseGet(() -> Stream.of(unread(nic.link())));
+                .orElseGet(() ->
+                        Stream.of(unread(nic.link()))
+                                .filter(_ -> image.server().has("network_forward")));
     }
 
     private static Cause unread(String bridge) {
