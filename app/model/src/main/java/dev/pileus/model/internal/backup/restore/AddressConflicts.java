@@ -13,13 +13,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the MAC addresses, static IP addresses and listen ports that two instances would share,
-/// and static addresses that do not fit their network.
+/// Finds the MAC addresses, static IP addresses, DNS names and listen ports that two instances
+/// would share, and static addresses that do not fit their network.
 final class AddressConflicts {
+    private static final String DNS_NAME = "plan.taken.dnsName";
+
     /// An address, and the network within which it must be unique; empty for a MAC address.
-    private record Address(String network, String text) {}
+    private record Address(String network, String text, String textKey) {
+        Address(String network, String text) {
+            this(network, text, "restore.check.address");
+        }
+    }
 
     private record Listener(ExpandedInstance owner, ProxyListener sockets) {}
 
@@ -43,10 +50,9 @@ final class AddressConflicts {
         var title = instance.key().title();
         for (var address : addresses(instance)) {
             var holder = holders.get(address);
-            if (holder != null) {
-                found.add(
-                        Remark.caution(
-                                "restore.check.address", title, address.text(), holder.title()));
+            if (holder != null
+                    && !(holder.equals(instance.key()) && address.textKey().equals(DNS_NAME))) {
+                found.add(Remark.caution(address.textKey(), title, address.text(), holder.title()));
             }
         }
         for (var own : ProxyListener.among(instance.devices()).toList()) {
@@ -111,6 +117,7 @@ final class AddressConflicts {
                                 keys.getOrDefault(
                                         "hwaddr", instance.setting("volatile." + name + ".hwaddr"));
                         all.add(new Address("", mac.toLowerCase(Locale.ROOT)));
+                        dnsName(instance, home, nic.network()).ifPresent(all::add);
                         Stream.of(
                                         (nic.get("ipv4.address") + "," + nic.get("ipv6.address"))
                                                 .split(",", -1))
@@ -124,5 +131,14 @@ final class AddressConflicts {
                 });
         all.removeIf(address -> address.text().isEmpty());
         return all;
+    }
+
+    private Optional<Address> dnsName(ExpandedInstance instance, String project, String network) {
+        var name = instance.key().name().toLowerCase(Locale.ROOT);
+        return definitions
+                .network(project, network)
+                .filter(one -> List.of("bridge", "ovn").contains(one.type()))
+                .filter(one -> !"none".equals(one.config().get("dns.mode")))
+                .map(_ -> new Address(project + "/" + network, name, DNS_NAME));
     }
 }
