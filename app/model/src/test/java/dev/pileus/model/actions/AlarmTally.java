@@ -9,6 +9,16 @@ import java.util.TreeMap;
 /// Counts the plans of a run by the start risks that they named, and by how they ended.
 final class AlarmTally {
     private final Map<String, Integer> counts = new TreeMap<>();
+    private final Map<String, Integer> verdicts = new TreeMap<>();
+
+    /// Counts the verdict of one read-back, or one forward that was left behind.
+    void note(String verdict) {
+        verdicts.merge(verdict, 1, Integer::sum);
+    }
+
+    Map<String, Integer> verdicts() {
+        return verdicts;
+    }
 
     /// Counts one plan.
     ///

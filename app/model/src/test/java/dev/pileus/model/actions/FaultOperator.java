@@ -35,11 +35,15 @@ final class FaultOperator {
     /// Takes a random step, and returns its description; empty if the cluster does not allow it.
     Optional<String> step() {
         var fault = pick(Fault.values());
-        // Plans read the backups of evacuated instances only.
-        return step(
-                fault,
-                fault == Fault.STORED_BACKUP ? Action.RESTORE : pick(Action.values()),
-                random.nextBoolean());
+        var action =
+                switch (fault) {
+                    // Plans read the backups of evacuated instances only.
+                    case STORED_BACKUP -> Action.RESTORE;
+                    // An evacuated member takes no new instance.
+                    case TAKEN_ADDRESS -> random.nextBoolean() ? Action.EVACUATE : Action.MOVE;
+                    default -> pick(Action.values());
+                };
+        return step(fault, action, random.nextBoolean());
     }
 
     private <T> T pick(T[] options) {
@@ -81,7 +85,7 @@ final class FaultOperator {
         boolean done = action != Action.RESTORE || trial.evacuate(source);
         if (done) {
             faulty.forEach(member -> faults.inject(fault, member));
-            if (fault.restartsDaemon()) {
+            if (fault.restartsDaemon() || fault == Fault.TAKEN_ADDRESS) {
                 trial.settledImage();
             }
             done =

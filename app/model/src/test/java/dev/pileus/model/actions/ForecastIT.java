@@ -12,6 +12,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealPileus;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -41,12 +42,14 @@ class ForecastIT {
     @Test
     @RealIncus
     void foreseesEachStartFault() {
-        try (var cluster = IncusCluster.start(ClusterOptions.size(3));
-                var faults = new StartFaults(cluster)) {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces())) {
+            var faults = new StartFaults(cluster);
             var tally = new AlarmTally();
             try (var trial = new ForecastTrial(cluster, tally)) {
                 var operator = new FaultOperator(faults, trial, new SplittableRandom(SEED));
-                for (var fault : StartFaults.Fault.values()) {
+                // InstanceTiesIT meets a taken address.
+                for (var fault :
+                        EnumSet.complementOf(EnumSet.of(StartFaults.Fault.TAKEN_ADDRESS))) {
                     var action =
                             fault == StartFaults.Fault.STORED_BACKUP
                                     ? FaultOperator.Action.RESTORE
@@ -120,11 +123,11 @@ class ForecastIT {
             long seed = SEED + done / STEPS_PER_CLUSTER;
             var random = new SplittableRandom(seed);
             try (var cluster = start.apply(RandomOperator.options(random));
-                    var faults = new StartFaults(cluster);
                     var trial = new ForecastTrial(cluster, tally)) {
                 var faulting =
                         withFaults
-                                ? Optional.of(new FaultOperator(faults, trial, random))
+                                ? Optional.of(
+                                        new FaultOperator(new StartFaults(cluster), trial, random))
                                 : Optional.<FaultOperator>empty();
                 var operator = new RandomOperator(cluster, trial, random);
                 for (int step = done; step < Math.min(STEPS, done + STEPS_PER_CLUSTER); step++) {
@@ -142,7 +145,7 @@ class ForecastIT {
                     found.forEach(mismatch -> mismatches.add(what + ": " + mismatch));
                 }
             } finally {
-                LOG.info("Plans so far: {}", tally);
+                LOG.info("Plans so far: {}; read-backs: {}", tally, tally.verdicts());
             }
         }
         assertThat(mismatches).as("mismatches in %d steps", STEPS).isEmpty();

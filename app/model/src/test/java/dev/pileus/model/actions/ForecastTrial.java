@@ -10,11 +10,11 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.members.InstanceMove;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationMode;
@@ -68,6 +68,11 @@ final class ForecastTrial implements AutoCloseable {
     private final Set<String> down = new HashSet<>();
     private final List<String> mismatches = new ArrayList<>();
 
+    private final ForwardLedger forwards = new ForwardLedger();
+
+    /// The members that serve their metrics on the address of the bridge.
+    private final Set<String> onBridge = new HashSet<>();
+
     private final AlarmTally tally;
     private boolean faulty;
 
@@ -108,6 +113,7 @@ final class ForecastTrial implements AutoCloseable {
         boolean settled =
                 server.operations().list().isEmpty()
                         && image.unread().isEmpty()
+                        && forwards.isShownBy(image)
                         && image.operations().stream().allMatch(Operation::isFinished)
                         && places(image.instances()).equals(places(server.instances().list()))
                         && roles(image.members().stream().map(MemberImage::member).toList())
@@ -161,13 +167,45 @@ final class ForecastTrial implements AutoCloseable {
         }
     }
 
-    private void compareEnding(Plan plan, PlanResult result) {
+    void publish(ForwardLedger.Entry forward, String target) {
+        BridgedGuests.forward(cluster, forward.member(), forward.listen(), target);
+        forwards.add(forward);
+    }
+
+    /// Sets a key that belongs to one member: the address of its metrics.
+    void listen(String member, String host) {
+        cluster.clientAt(member, "config", "set", "core.metrics_address=" + host + ":9444");
+        onBridge.remove(member);
+        if (host.equals(BridgedGuests.GATEWAY)) {
+            onBridge.add(member);
+        }
+    }
+
+    /// Runs a plan, and compares the forwards and the read-back. In a plan that completes, the
+    /// trial provokes no harm that the plan does not name.
+    private PlanEnding run(ClusterImage image, PlannedChange plan) {
+        var ending = PlanEnding.of(server, plan);
+        ending.verdict().ifPresent(verdict -> tally.note(verdict.name()));
+        expect(
+                !ending.verdict().equals(Optional.of(Report.Verdict.DIFFERS)),
+                "false differs: " + ending.text());
+        mismatches.addAll(
+                forwards.mismatches(
+                        image, plan.cautions(), instances(), ending.completed(), tally));
+        return ending;
+    }
+
+    private static StockCommands commands(ClusterImage image) {
+        return new StockCommands(image.server().product(), "");
+    }
+
+    private void compareEnding(Plan plan, PlanEnding result) {
         var risks = StartRisk.in(plan);
         expect(
                 tally.count(
-                        faulty, risks.stream().map(StartRisk::remark).toList(), result.isDone()),
-                risks + ", but it ended as " + result.ending());
-        if (!result.isDone() && faulty) {
+                        faulty, risks.stream().map(StartRisk::remark).toList(), result.completed()),
+                risks + ", but it ended as " + result.text());
+        if (!result.completed() && faulty) {
             // After a failed start, Incus reports the container as running for a moment.
             settledImage();
         }
@@ -176,21 +214,11 @@ final class ForecastTrial implements AutoCloseable {
     /// Returns false if the console does not allow it.
     boolean move(InstanceKey instance, String target) {
         var image = planningImage();
-        var plan =
-                InstanceMove.of(
-                        image,
-                        List.of(instance),
-                        target,
-                        new StockCommands(image.server().product(), ""));
+        var plan = InstanceMove.of(image, List.of(instance), target, commands(image));
         if (!plan.obstacles().isEmpty()) {
             return false;
         }
-        var failure = "";
-        try {
-            new PlanRunner(server, () -> ConnectionMark.NONE).runOrThrow(plan, Consent.to(plan));
-        } catch (RuntimeException failed) {
-            failure = failed.toString();
-        }
+        var failure = run(image, plan).text();
         var found = settledImage().instance(instance).filter(Instance::isUp);
         var alarms =
                 plan.cautions().stream()
@@ -212,24 +240,34 @@ final class ForecastTrial implements AutoCloseable {
 
     /// Returns false if the console does not allow it.
     boolean evacuate(String member) {
-        var plan = EvacuationPlan.of(planningImage(), member, EvacuationMode.AUTOMATIC);
+        var image = planningImage();
+        var plan = EvacuationPlan.of(image, member, EvacuationMode.AUTOMATIC);
         if (!plan.canRun()) {
             return false;
         }
-        var result = new MaintenanceRun(server).carryOut(plan);
+        var result = run(image, new MaintenancePlan(plan, commands(image)));
         boolean fails =
                 plan.cautions().stream()
                         .anyMatch(one ->
                                 one instanceof Caution.NoTarget(_, var rule, _)
                                         && rule.name().equals("FAILS"));
         if (fails) {
-            expect(!result.isDone(), "the evacuation succeeded without a target");
+            expect(!result.completed(), "the evacuation succeeded without a target");
         } else {
             compareEnding(plan, result);
         }
         var now = instances();
         plan.instances()
                 .forEach(one -> compare(member, one, Optional.ofNullable(now.get(one.key()))));
+        if (result.completed() && onBridge.remove(member)) {
+            // Without its bridge the daemon could not start again.
+            expect(
+                    eventually(() ->
+                            SafeToReboot.of(image(), member).answer() == SafeToReboot.Answer.NO),
+                    "the reboot is allowed with a listen address on the bridge");
+            tally.note("listen address on the bridge");
+            cluster.clientAt(member, "config", "unset", "core.metrics_address");
+        }
         return true;
     }
 
@@ -260,12 +298,13 @@ final class ForecastTrial implements AutoCloseable {
 
     /// Returns false if the console does not allow it, or says that it will fail.
     boolean restore(String member) {
-        var plan = RestorePlan.of(planningImage(), member, RestoreMode.EVERYTHING);
+        var image = planningImage();
+        var plan = RestorePlan.of(image, member, RestoreMode.EVERYTHING);
         if (!plan.canRun()
                 || plan.cautions().stream().anyMatch(Caution.HolderOffline.class::isInstance)) {
             return false;
         }
-        var result = new MaintenanceRun(server).carryOut(plan);
+        var result = run(image, new MaintenancePlan(plan, commands(image)));
         compareEnding(plan, result);
         var now = instances();
         for (var one : plan.returning()) {
@@ -275,6 +314,7 @@ final class ForecastTrial implements AutoCloseable {
                     switch (one.meanwhile()) {
                         case NOT_PREDICTABLE -> faulty;
                         case STOPPED_BY_FAILURE -> !up;
+                        case LEFT_RUNNING -> up && isOn(found, List.of(one.from()));
                         default ->
                                 isOn(found, List.of(member))
                                         && up == (one.meanwhile() != UserImpact.WAS_STOPPED);

@@ -4,6 +4,7 @@ import dev.pileus.api.MemberRole;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
@@ -24,7 +25,8 @@ final class RandomOperator {
                     List.of("--ephemeral"),
                     List.of("-c", "cluster.evacuate=stop"),
                     List.of("-p", "default", "-p", "tied"),
-                    List.of("--project", PROJECT));
+                    List.of("--project", PROJECT),
+                    List.of("-p", "default", "-p", BridgedGuests.PROFILE));
 
     private final RealCluster cluster;
     private final ForecastTrial trial;
@@ -35,6 +37,7 @@ final class RandomOperator {
         this.cluster = cluster;
         this.trial = trial;
         this.random = random;
+        BridgedGuests.prepare(cluster);
         cluster.client("profile", "create", "tied");
         cluster.client(
                 "profile",
@@ -80,6 +83,7 @@ final class RandomOperator {
     static ClusterOptions options(RandomGenerator random) {
         var options =
                 ClusterOptions.size(random.nextInt(4, 6))
+                        .inNamespaces()
                         .failureDomain("m2", "rack2")
                         .config("cluster.max_voters", random.nextInt(3) == 0 ? "5" : "3")
                         .config("cluster.images_minimal_replica", "-1");
@@ -115,7 +119,7 @@ final class RandomOperator {
     private Optional<String> onAnswering(ClusterImage image, MemberImage member) {
         var name = member.name();
         boolean evacuated = member.condition() == MemberStatus.EVACUATED;
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(18)) {
             case 0 -> trial.switchOff(name) ? Optional.of("switch off") : Optional.empty();
             case 1 -> {
                 trial.kill(name);
@@ -127,6 +131,8 @@ final class RandomOperator {
                             : Optional.empty();
             case 3 -> random.nextBoolean() ? remove(name) : Optional.empty();
             case 4, 5, 6 -> changeRole(image, member);
+            case 7, 8 -> evacuated ? Optional.empty() : setMemberKey(name);
+            case 9, 10 -> moveTo(image, name);
             default ->
                     evacuated
                             ? Optional.of("restore").filter(_ -> trial.restore(name))
@@ -135,6 +141,35 @@ final class RandomOperator {
                                             !image.instancesOn(name).isEmpty()
                                                     && trial.evacuate(name));
         };
+    }
+
+    /// Lets a member listen on its own address or on the bridge's, or changes its scheduling.
+    private Optional<String> setMemberKey(String name) {
+        if (random.nextInt(3) == 0) {
+            var setting = "scheduler.instance=" + pick(List.of("manual", "all"));
+            cluster.client("cluster", "set", name, setting);
+            return Optional.of("set " + setting + " on");
+        }
+        var host =
+                random.nextBoolean()
+                        ? BridgedGuests.GATEWAY
+                        : cluster.member(name).address().getHost();
+        trial.listen(name, host);
+        return Optional.of("serve metrics at " + host + " on");
+    }
+
+    private Optional<String> moveTo(ClusterImage image, String target) {
+        var bridged =
+                image.instances().stream()
+                        .filter(one -> one.isUp() && one.profiles().contains(BridgedGuests.PROFILE))
+                        .filter(one -> !one.location().equals(target))
+                        .map(InstanceKey::of)
+                        .toList();
+        return Optional.of(bridged)
+                .filter(all -> !all.isEmpty())
+                .map(this::pick)
+                .filter(one -> trial.move(one, target))
+                .map(one -> "move " + one.name() + " to");
     }
 
     private Optional<String> remove(String name) {
@@ -177,7 +212,14 @@ final class RandomOperator {
             return;
         }
         var name = "c" + ++launched;
-        cluster.launch(name, pick(members).name(), kind.toArray(String[]::new));
+        var member = pick(members).name();
+        if (launched % 3 == 1) {
+            var address = "10.77.0." + (10 + launched);
+            cluster.launch(name, member, BridgedGuests.withAddress(address));
+            trial.publish(new ForwardLedger.Entry(member, "192.0.2." + launched, name), address);
+            return;
+        }
+        cluster.launch(name, member, kind.toArray(String[]::new));
         if (kind.isEmpty() && random.nextInt(3) == 0) {
             cluster.client("stop", "--force", name);
         }

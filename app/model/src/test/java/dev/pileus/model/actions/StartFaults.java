@@ -7,21 +7,21 @@ import dev.pileus.testkit.RealCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
-/// Provokes, on a real Incus cluster, the faults for which a member refuses an instance. Each
-/// member gets a small pool of its own, and a host interface as the parent of a network.
-final class StartFaults implements AutoCloseable {
+/// Provokes, on a real Incus cluster in namespaces, the faults for which a member refuses an
+/// instance. Each member gets a small pool of its own, and a host interface as the parent of a
+/// network.
+final class StartFaults {
     /// The instance that meets the faults. It sorts among the others, so that some follow it.
     static final String PROBE = "c3-probe";
 
     private static final String POOL = "small";
     private static final String NETWORK = "lan";
+    private static final String LINK = "uplink0";
+    private static final String ADDRESS = "10.77.0.250";
 
     private final RealCluster cluster;
-    private final Set<String> links = new HashSet<>();
     private final Deque<Runnable> repairs = new ArrayDeque<>();
 
     enum Fault {
@@ -31,7 +31,9 @@ final class StartFaults implements AutoCloseable {
         MISSING_PARENT,
         UNAVAILABLE_NETWORK,
         REFUSED_SETTING,
-        STORED_BACKUP;
+        STORED_BACKUP,
+        /// Needs the bridge of [BridgedGuests].
+        TAKEN_ADDRESS;
 
         boolean restartsDaemon() {
             return this == UNAVAILABLE_POOL || this == UNAVAILABLE_NETWORK;
@@ -63,7 +65,7 @@ final class StartFaults implements AutoCloseable {
                     "create",
                     NETWORK,
                     "--type=macvlan",
-                    "parent=" + link(name),
+                    "parent=" + LINK,
                     "--target",
                     name);
         }
@@ -73,6 +75,10 @@ final class StartFaults implements AutoCloseable {
 
     /// Launches the probe, which can run on all the given members until the fault is injected.
     void launch(Fault fault, String member, List<String> members) {
+        if (fault == Fault.TAKEN_ADDRESS) {
+            cluster.launch(PROBE, member, BridgedGuests.withAddress(ADDRESS));
+            return;
+        }
         cluster.launch(PROBE, member, "-s", POOL, "-n", NETWORK, "-c", "cluster.evacuate=migrate");
         if (fault == Fault.MISSING_VOLUME) {
             members.forEach(one -> volume("create", one));
@@ -101,12 +107,22 @@ final class StartFaults implements AutoCloseable {
                         () -> restart(member, () -> host("mv", disk + "/away", disk + "/pool")));
             }
             case MISSING_PARENT -> {
-                deleteLink(link(member));
+                deleteLink(member);
                 repairs.push(() -> addLink(member));
             }
             case UNAVAILABLE_NETWORK -> {
-                restart(member, () -> deleteLink(link(member)));
-                repairs.push(() -> restart(member, () -> addLink(member)));
+                deleteLink(member);
+                restart(member, () -> {});
+                repairs.push(() -> restart(member, () -> {}));
+                repairs.push(() -> addLink(member));
+            }
+            case TAKEN_ADDRESS -> {
+                var twin = "twin-" + member;
+                cluster.launch(twin, member, BridgedGuests.withAddress(ADDRESS));
+                if (member.hashCode() % 2 == 0) {
+                    cluster.client("stop", "--force", twin);
+                }
+                repairs.push(() -> cluster.client("delete", "--force", twin));
             }
             case STORED_BACKUP ->
                     cluster.client(
@@ -160,26 +176,23 @@ final class StartFaults implements AutoCloseable {
         return cluster.root().resolve("disk-" + member).toString();
     }
 
-    private String link(String member) {
-        return "sf%08x%s".formatted(cluster.root().hashCode(), member);
-    }
-
     private void addLink(String member) {
-        host("ip", "link", "add", link(member), "up", "type", "bridge");
-        links.add(link(member));
+        ip(member, "link add " + LINK + " up type bridge");
     }
 
-    private void deleteLink(String link) {
-        host("ip", "link", "delete", link);
-        links.remove(link);
+    private void deleteLink(String member) {
+        ip(member, "link delete " + LINK);
+    }
+
+    /// Runs `ip` in the network namespace of a member whose daemon runs.
+    private void ip(String member, String command) {
+        var pid = Long.toString(cluster.member(member).pid());
+        Command.of("nsenter", "--target", pid, "--net", "ip", "-batch", "-")
+                .reading(command + "\n")
+                .output();
     }
 
     private static void host(String... words) {
         Command.of(words).output();
-    }
-
-    @Override
-    public void close() {
-        List.copyOf(links).forEach(this::deleteLink);
     }
 }

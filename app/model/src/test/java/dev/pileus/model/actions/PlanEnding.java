@@ -1,0 +1,46 @@
+package dev.pileus.model.actions;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+
+/// How a plan has ended in the [PlanRunner].
+///
+/// @param completed whether the server has carried out all steps, whatever the read-back says
+/// @param verdict that of the read-back; empty if a step has failed
+record PlanEnding(boolean completed, Optional<Report.Verdict> verdict, String text) {
+    static PlanEnding of(ServerApi server, PlannedChange plan) {
+        try {
+            var runner = new PlanRunner(server, () -> ConnectionMark.NONE);
+            var outcome = runner.run(plan, Consent.to(plan), new Unobserved());
+            var report = Report.in(outcome.remarks());
+            return new PlanEnding(
+                    outcome.isDone() || report.isPresent(),
+                    report.map(Report::verdict),
+                    report.map(Report::problems)
+                            .map(Object::toString)
+                            .orElse(outcome.remarks().toString()));
+        } catch (ClientException failed) {
+            return new PlanEnding(false, Optional.empty(), failed.toString());
+        }
+    }
+
+    private record Unobserved() implements PlannedChange.Progress {
+        @Override
+        public void tell(Phrase what, double share) {
+            // Only the outcome is compared.
+        }
+
+        @Override
+        public void tell(Object row, PlanSheet.State state) {
+            // Only the outcome is compared.
+        }
+    }
+}
