@@ -11,6 +11,10 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    public boolean hasForwards() {
+        return server.has("network_forward");
+    }
+
     /// Returns whether a bridged NIC is refused for the addresses or the DNS name of a stopped
     /// instance too; otherwise only the addresses of running ones count.
     public boolean reservesNicAddresses() {

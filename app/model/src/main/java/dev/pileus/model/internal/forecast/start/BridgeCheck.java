@@ -3,6 +3,7 @@ package dev.pileus.model.internal.forecast.start;
 import dev.pileus.api.Instance;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.internal.ties.BridgeForwards.Bridge;
 import dev.pileus.model.internal.ties.BridgeForwards.Forward;
@@ -46,7 +47,8 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
                         Stream.concat(forwards(arrival, nic, bridge), leases(arrival, nic, bridge)))
                 .orElseGet(() ->
                         Stream.of(unread(nic.link()))
-                                .filter(_ -> image.server().has("network_forward")));
+                                .filter(_ ->
+                                        new InternalCapabilities(image.server()).hasForwards()));
     }
 
     private static Cause unread(String bridge) {
