@@ -79,7 +79,7 @@ public final class ExpectedInstance implements Postcondition {
 
     @Override
     public Postcondition withBaseline(Reading reading) {
-        if (!goal.upBefore() || goal.power() == Power.DOWN) {
+        if (!goal.upBefore()) {
             return this;
         }
         return new InstanceReads(reading)

@@ -126,18 +126,43 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     }
 
     /// Reads the baselines of postconditions, and returns what to check after the change.
-    static List<Postcondition> withBaselines(List<Postcondition> postconditions, Reading before) {
+    List<Postcondition> withBaselines(List<Postcondition> postconditions) {
+        var rounds = List.of(new Reading(server), new Reading(server));
         return postconditions.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, one -> withBaseline(one, before)))
+                .gather(Gatherers.mapConcurrent(AT_ONCE, one -> withBaseline(one, rounds)))
                 .toList();
     }
 
-    private static Postcondition withBaseline(Postcondition postcondition, Reading before) {
+    /// Tries each round in turn, since a baseline cannot be read later. A timeout is not repeated,
+    /// which would delay the change.
+    private Postcondition withBaseline(Postcondition postcondition, List<Reading> rounds) {
         try {
-            return postcondition.withBaseline(before);
+            return postcondition.withBaseline(rounds.getFirst());
         } catch (ClientException failure) {
-            var reason = Phrase.of("readback.noBaseline", failure.reason());
-            return new Known(postcondition.expected(), unread(postcondition, reason));
+            boolean again =
+                    rounds.size() > 1
+                            && mayPass(failure)
+                            && !(failure.failure() instanceof Failure.NoAnswer)
+                            && timer.pause(FIRST_PAUSE);
+            return again
+                    ? withBaseline(postcondition, rounds.subList(1, rounds.size()))
+                    : new WithoutBaseline(postcondition, failure.reason());
+        }
+    }
+
+    /// A postcondition whose baseline could not be read. It can differ, but never holds.
+    private record WithoutBaseline(Postcondition stated, String reason) implements Postcondition {
+        @Override
+        public Phrase expected() {
+            return stated.expected();
+        }
+
+        @Override
+        public Finding check(Reading now) {
+            var finding = stated.check(now);
+            return finding.isProblem()
+                    ? finding
+                    : unread(stated, Phrase.of("readback.noBaseline", reason));
         }
     }
 

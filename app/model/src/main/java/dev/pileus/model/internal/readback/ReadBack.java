@@ -70,7 +70,7 @@ public final class ReadBack {
 
     /// Reads the baselines, before a change; returns what to [#expect] after it. Blocks.
     public List<Postcondition> withBaselines(List<Postcondition> postconditions) {
-        return timed(() -> Poller.withBaselines(postconditions, new Reading(poller.server())));
+        return timed(() -> poller.withBaselines(postconditions));
     }
 
     private <T> T timed(Supplier<T> reading) {

@@ -79,6 +79,24 @@ class ExpectedResultsTest {
     }
 
     @Test
+    void aBaselineIsReadAgainAfterAServerError() {
+        server.refuses("/1.0/instances/web", 500, "busy")
+                .answers("/1.0/instances/web", json(BARE.instance()));
+
+        assertThat(after(MOVED, () -> is(BARE.on("m2")))).startsWith("HOLDS");
+    }
+
+    @Test
+    void withoutABaselineAResultCanDifferButNotHold() {
+        server.refuses("/1.0/instances/web", 500, "busy");
+        assertThat(after(MOVED, () -> is(BARE.on("m2")))).startsWith("NOT_CONFIRMED");
+
+        server.forgets("/1.0/instances/web").refuses("/1.0/instances/web", 500, "busy");
+        assertThat(after(MOVED, () -> is(BARE.on("m2").status(StatusCode.STOPPED))))
+                .startsWith("DIFFERS");
+    }
+
+    @Test
     void aFrozenInstanceCountsAsUp() {
         is(BARE.status(StatusCode.FROZEN));
 
