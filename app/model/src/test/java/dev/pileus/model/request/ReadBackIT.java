@@ -141,7 +141,7 @@ class ReadBackIT {
         return report.orElseThrow().verdict();
     }
 
-    /// Ends the container's init in the read-back's first pause, after it was seen to run.
+    /// Ends the container's init in the read-back's first pause, after its start has succeeded.
     private static final class InitExits implements Poller.Timer {
         private final FakeTimer time = new FakeTimer();
         private final RealCluster cluster;

@@ -36,8 +36,9 @@ public final class ExpectedInstance implements Postcondition {
     /// How strictly a result is judged.
     ///
     /// @param forecast whether the server chooses target and action, so that others are only noted
+    /// @param listed whether to read the list of all instances rather than this one
     /// @param announced whether the plan has announced the loss of a listen address
-    record Terms(boolean forecast, Supplier<Duration> settling, Predicate<String> announced) {}
+    record Terms(boolean forecast, boolean listed, Supplier<Duration> settling, Predicate<String> announced) {}
 
     ExpectedInstance(InstanceGoal goal, Terms terms, @Nullable Connectivity before) {
         this.goal = goal;
@@ -56,7 +57,7 @@ public final class ExpectedInstance implements Postcondition {
     ///
     /// @param announced whether the plan has announced the loss of a listen address
     public static Postcondition moved(InstanceGoal goal, Predicate<String> announced) {
-        return new ExpectedInstance(goal, new Terms(false, () -> SETTLING, announced), null);
+        return new ExpectedInstance(goal, new Terms(false, false, () -> SETTLING, announced), null);
     }
 
     @Override
@@ -71,6 +72,11 @@ public final class ExpectedInstance implements Postcondition {
     }
 
     @Override
+    public Duration settling() {
+        return goal.power() == Power.DOWN ? Duration.ZERO : terms.settling().get();
+    }
+
+    @Override
     public Duration timeout() {
         return before != null && before.instance().isVirtualMachine()
                 ? MACHINE_BOOT
@@ -82,8 +88,7 @@ public final class ExpectedInstance implements Postcondition {
         if (!goal.upBefore()) {
             return this;
         }
-        return new InstanceReads(reading)
-                .instance(goal.key())
+        return read(reading)
                 .filter(Instance::isUp)
                 .map(one -> new ExpectedInstance(goal, terms, Connectivity.read(one, reading)))
                 .orElse(this);
@@ -91,7 +96,7 @@ public final class ExpectedInstance implements Postcondition {
 
     @Override
     public Finding check(Reading now) {
-        var found = new InstanceReads(now).instance(goal.key());
+        var found = read(now);
         if (found.isEmpty()) {
             var gone = Phrase.of("plan.result.gone", title(), 1);
             return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
@@ -109,10 +114,17 @@ public final class ExpectedInstance implements Postcondition {
         if (!instance.isRunning() && instance.statusCode() != StatusCode.FROZEN) {
             return ExpectedStatus.differs(instance, expected()).soFar();
         }
-        if (now.sinceChange().compareTo(terms.settling().get()) < 0) {
+        if (now.sinceChange().compareTo(settling()) < 0) {
             return Finding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
         }
         return before == null ? placed : connectivity(before, instance, placed, now);
+    }
+
+    private Optional<Instance> read(Reading reading) {
+        var reads = new InstanceReads(reading);
+        return terms.listed()
+                ? Optional.ofNullable(reads.all().get(goal.key()))
+                : reads.instance(goal.key());
     }
 
     private Finding placement(Instance instance) {

@@ -30,6 +30,7 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
         var terms =
                 new ExpectedInstance.Terms(
                         plan instanceof EvacuationPlan,
+                        goals.size() > 1,
                         () -> settling(took.get(), goals.size()),
                         announced);
         var all = new ArrayList<Postcondition>();

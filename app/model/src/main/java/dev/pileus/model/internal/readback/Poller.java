@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.readback;
 
+import java.util.Comparator;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -52,6 +53,7 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     /// Returns the final finding of each postcondition.
     List<Finding> poll(List<Due> due) {
         var findings = new ArrayList<Finding>();
+        settle(due);
         var start = timer.now();
         var open = due;
         while (!open.isEmpty()) {
@@ -75,6 +77,15 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
             open = next;
         }
         return findings;
+    }
+
+    private void settle(List<Due> due) {
+        var now = timer.now();
+        due.stream()
+                .map(one -> one.since().plus(one.postcondition().settling()).minus(now))
+                .max(Comparator.naturalOrder())
+                .filter(left -> left.isPositive() && !stopped.getAsBoolean())
+                .ifPresent(timer::pause);
     }
 
     /// Returns a pause that grows with the wait, so that a result is seen at most a fifth late.

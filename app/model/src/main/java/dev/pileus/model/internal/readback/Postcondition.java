@@ -22,6 +22,11 @@ public interface Postcondition {
         return this;
     }
 
+    /// Returns how long after its step the result cannot hold yet, so that no round is spent on it.
+    default Duration settling() {
+        return Duration.ZERO;
+    }
+
     /// Returns how long an open finding is read again.
     default Duration timeout() {
         return Duration.ofSeconds(5);

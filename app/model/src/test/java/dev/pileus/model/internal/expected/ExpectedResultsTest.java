@@ -65,17 +65,31 @@ class ExpectedResultsTest {
     }
 
     @Test
-    void anInitThatExitsAfterTheFirstReadingDiffers() {
+    void anInstanceThatIsStoppedAMomentLaterDiffersAtOnce() {
         is(BARE);
-        Runnable exits =
-                () -> {
-                    is(BARE.on("m2"));
-                    server.answers(
-                            "/1.0/instances/web",
-                            json(BARE.on("m2").status(StatusCode.STOPPED).instance()));
-                };
 
-        assertThat(after(MOVED, exits)).isEqualTo("DIFFERS web is stopped, though it should run.");
+        assertThat(after(MOVED, () -> is(BARE.on("m2").status(StatusCode.STOPPED))))
+                .isEqualTo("DIFFERS web is stopped, though it should run.");
+        assertThat(timer.now()).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void anEvacuationOfTenCostsThreeRequestsAndATwentiethOfItsTime() {
+        var names = IntStream.range(0, 10).mapToObj(index -> "c" + index).toArray(String[]::new);
+        var before = three().running("m1", names).image();
+        var plan = EvacuationPlan.of(before, "m1", EvacuationMode.AUTOMATIC);
+        var readBack = readBack();
+        answer("/1.0/instances", json(before.instances()));
+        var expected = readBack.withBaselines(ExpectedMaintenance.of(plan, () -> Duration.ofSeconds(4), _ -> false));
+        var after = three().status("Evacuated", "m1").running("m2", names);
+        answer("/1.0/instances", json(after.image().instances()));
+        members(after);
+
+        readBack.expect(expected);
+
+        assertThat(readBack.confirm().isAsPlanned()).isTrue();
+        assertThat(server.requests()).hasSize(3);
+        assertThat(timer.now()).isEqualTo(Duration.ofMillis(200));
     }
 
     @Test
