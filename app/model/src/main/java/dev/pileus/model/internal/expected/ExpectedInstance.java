@@ -26,6 +26,7 @@ public final class ExpectedInstance implements Postcondition {
     /// How long an instance must run after its start, since an init that fails exits at once.
     static final Duration SETTLING = Duration.ofSeconds(1);
 
+    private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final Duration CONTAINER_BOOT = Duration.ofSeconds(45);
     private static final Duration MACHINE_BOOT = Duration.ofMinutes(3);
 
@@ -38,7 +39,11 @@ public final class ExpectedInstance implements Postcondition {
     /// @param forecast whether the server chooses target and action, so that others are only noted
     /// @param listed whether to read the list of all instances rather than this one
     /// @param announced whether the plan has announced the loss of a listen address
-    record Terms(boolean forecast, boolean listed, Supplier<Duration> settling, Predicate<String> announced) {}
+    record Terms(
+            boolean forecast,
+            boolean listed,
+            Supplier<Duration> settling,
+            Predicate<String> announced) {}
 
     ExpectedInstance(InstanceGoal goal, Terms terms, @Nullable Connectivity before) {
         this.goal = goal;
@@ -88,7 +93,16 @@ public final class ExpectedInstance implements Postcondition {
         if (!goal.upBefore()) {
             return this;
         }
+        // A list gives Error for a member that has missed its request; a single read fails instead.
+        var key = goal.key();
         return read(reading)
+                .map(one ->
+                        one.statusCode() == StatusCode.ERROR
+                                ? reading.server()
+                                        .instances()
+                                        .get(key.project(), key.name())
+                                        .value()
+                                : one)
                 .filter(Instance::isUp)
                 .map(one -> new ExpectedInstance(goal, terms, Connectivity.read(one, reading)))
                 .orElse(this);
@@ -105,7 +119,8 @@ public final class ExpectedInstance implements Postcondition {
         }
         var instance = found.get();
         if (instance.statusCode() == StatusCode.ERROR) {
-            return ExpectedStatus.unknown(instance);
+            var unknown = ExpectedStatus.unknown(instance);
+            return now.sinceChange().compareTo(SILENCE) < 0 ? unknown.soFar() : unknown;
         }
         var placed = placement(instance);
         if (placed.isProblem() || !instance.isUp()) {

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.readback;
 
-import java.util.Comparator;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -8,6 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;

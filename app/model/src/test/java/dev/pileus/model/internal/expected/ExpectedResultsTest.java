@@ -80,7 +80,9 @@ class ExpectedResultsTest {
         var plan = EvacuationPlan.of(before, "m1", EvacuationMode.AUTOMATIC);
         var readBack = readBack();
         answer("/1.0/instances", json(before.instances()));
-        var expected = readBack.withBaselines(ExpectedMaintenance.of(plan, () -> Duration.ofSeconds(4), _ -> false));
+        var expected =
+                readBack.withBaselines(
+                        ExpectedMaintenance.of(plan, () -> Duration.ofSeconds(4), _ -> false));
         var after = three().status("Evacuated", "m1").running("m2", names);
         answer("/1.0/instances", json(after.image().instances()));
         members(after);
@@ -108,6 +110,19 @@ class ExpectedResultsTest {
         server.forgets("/1.0/instances/web").refuses("/1.0/instances/web", 500, "busy");
         assertThat(after(MOVED, () -> is(BARE.on("m2").status(StatusCode.STOPPED))))
                 .startsWith("DIFFERS");
+    }
+
+    @Test
+    void anErrorStatusThatPassesHidesNeitherBaselineNorResult() {
+        is(WEB.status(StatusCode.ERROR), 1, ADDRESS);
+        server.answers("/1.0/instances/web", json(WEB.instance()));
+        Runnable moves =
+                () -> {
+                    is(WEB.on("m2").status(StatusCode.ERROR), 1, ADDRESS);
+                    server.answers("/1.0/instances/web", json(WEB.on("m2").instance()));
+                };
+
+        assertThat(after(MOVED, moves)).isEqualTo("HOLDS web runs on m2. It has an address.");
     }
 
     @Test
