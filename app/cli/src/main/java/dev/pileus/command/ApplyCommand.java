@@ -2,7 +2,9 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.transfer.CrossClusterPlan;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
@@ -76,13 +78,9 @@ final class ApplyCommand extends ConsoleCommand {
 
     private int apply(PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {
-        var messages = invocation.messages();
         var image = ClusterReading.fresh(cluster, invocation);
         var plan = planAgain(application, image, cluster, invocation);
-        PlanText.lines(plan, image, messages).forEach(invocation::println);
-        invocation.println("");
-        var runner = PlanRunner.of(cluster.connection());
-        refuse(runner.refusals(plan, Consent.to(plan).onProduction()), REFUSED);
+        review(plan, image, cluster, invocation);
         if (dryRun) {
             invocation.println(Phrase.of("command.apply.same"));
             return 0;
@@ -97,10 +95,28 @@ final class ApplyCommand extends ConsoleCommand {
                             ClusterReading.fresh(cluster, invocation),
                             cluster,
                             invocation);
-            refuse(runner.refusals(plan, consent), REFUSED);
+            refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
         var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return TerminalRun.status(outcome);
+        return status(plan.current(), outcome);
+    }
+
+    /// Prints a plan, and fails if no consent would let it run.
+    static void review(
+            PlannedChange plan,
+            ClusterImage image,
+            ConnectedCluster cluster,
+            Invocation invocation) {
+        PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
+        invocation.println("");
+        var runner = PlanRunner.of(cluster.connection());
+        refuse(runner.refusals(plan, Consent.to(plan).onProduction()), REFUSED);
+    }
+
+    /// Returns the exit status of a run. A move that keeps its original has not succeeded.
+    static int status(PlannedChange plan, PlannedChange.Outcome outcome) {
+        boolean kept = plan instanceof CrossClusterPlan transfer && transfer.keepsOriginal();
+        return outcome.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(outcome);
     }
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its

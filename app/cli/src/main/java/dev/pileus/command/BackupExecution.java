@@ -5,14 +5,16 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.RunRecorder;
-import dev.pileus.model.internal.backup.retention.RetentionPolicy;
-import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Tone;
 import java.util.function.ToIntFunction;
 
 /// One backup in a terminal, for `backup run` and `backup job`. Methods return the exit status.
-record BackupExecution(Invocation invocation, BackupSettings settings, RetentionPolicy policy) {
+record BackupExecution(Invocation invocation, BackupRequest request) {
     /// Does the work as a recorded run, which has failed if the work throws.
     static int recorded(RunRecorder begun, ToIntFunction<RunRecorder> work) {
         try (var recorder = begun) {
@@ -31,14 +33,24 @@ record BackupExecution(Invocation invocation, BackupSettings settings, Retention
     }
 
     int dryRun(ConnectedCluster cluster) {
-        var prepared = job(cluster).preview(settings, policy);
-        review(prepared.change(), cluster);
-        RetentionOptions.print(prepared.forecast(), invocation);
-        return prepared.incomplete() ? CommandFailure.FAILED : 0;
+        var facts = read(cluster);
+        review(Planner.plan(request, facts), cluster);
+        var draft = request.draft(facts);
+        RetentionOptions.print(draft.forecast(), invocation);
+        return draft.backup().preview().isIncomplete() ? CommandFailure.FAILED : 0;
+    }
+
+    /// Reads no cluster state, which a backup does not use, and which a dead member would delay.
+    private Facts read(ConnectedCluster cluster) {
+        return Planner.read(request, cluster.sources(invocation), ClusterImage.nothing());
     }
 
     int take(ConnectedCluster cluster, RunRecorder recorder) {
-        var plan = job(cluster).backUp(settings, policy, recorder).change();
+        recorder.confirm(job(cluster).journal());
+        var facts = read(cluster);
+        var plan =
+                Planner.plan(
+                        request, facts.with(request, request.draft(facts).recordedBy(recorder)));
         review(plan, cluster);
         var outcome =
                 new TerminalRun(invocation, plan)

@@ -66,9 +66,7 @@ final class BackupJobCommand extends ConsoleCommand {
                                                     invocation.println(
                                                             Phrase.of("backupjob.turn.waiting")));
                             var cluster = open(ConnectOptions.of(access), invocation)) {
-                        var run =
-                                new BackupExecution(
-                                        invocation, setup.settings(), setup.retention());
+                        var run = new BackupExecution(invocation, setup.request());
                         if (!setup.isTest()) {
                             return run.take(cluster, recorder);
                         }

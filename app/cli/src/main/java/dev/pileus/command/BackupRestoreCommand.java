@@ -1,17 +1,12 @@
 package dev.pileus.command;
 
-import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreMapping;
-import dev.pileus.model.internal.backup.restore.RestorePlanner;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
-import dev.pileus.model.internal.backup.restore.SettingsRestore;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Restores an instance, a volume, a project or everything from a backup. Overwrites nothing.",
-            "Exits with 0 when all is restored, 1 on failure or if something is left out, 3 if the plan changed while it was confirmed, and 4 if it is refused or not confirmed."
+            "Exits with 0 when all is restored, 1 on failure or if something is left out, 3 if the plan changed while it was confirmed, 4 if it is refused or not confirmed, 5 if the result differs, and 6 if it cannot be read."
         })
 final class BackupRestoreCommand extends ConsoleCommand {
     private static final Pattern VOLUME =
@@ -35,24 +30,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
 
     @Mixin private final ConnectOptions connect = new ConnectOptions();
 
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups, or of one backup")
-    Path from = Path.of("");
-
-    @Option(
-            names = "--backup",
-            paramLabel = "ID",
-            description = "default: the newest whole archive of each")
-    String id = "";
-
-    @Option(
-            names = "--cluster",
-            paramLabel = "NAME",
-            description = "whose backups to use, if DIR has those of several clusters")
-    String source = "";
+    @Mixin private final BackupLocationOptions backups = new BackupLocationOptions();
 
     @Option(
             names = "--project",
@@ -108,59 +86,46 @@ final class BackupRestoreCommand extends ConsoleCommand {
     @Option(names = "--dry-run", description = "only print the plan")
     boolean dryRun;
 
+    @Mixin private final PlanOutput output = new PlanOutput();
+
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         var request =
                 new RestoreRequest(
+                        backups.location(""),
                         selection(),
                         new RestoreMapping(pools, networks, members),
                         name.orElse(""),
-                        start);
-        var choice = BackupChoice.of(from, id, source, request.selection(), invocation.clock());
-        choice.notices().forEach(invocation::warn);
+                        start,
+                        settings);
+        // Reports the faults of the folder before it connects.
+        BackupChoice.of(request.from(), request.selection(), invocation.clock())
+                .notices()
+                .forEach(invocation::warn);
         try (var cluster = connect.open(invocation)) {
-            var messages = invocation.messages();
-            var plan = plan(choice, request, cluster, invocation);
-            var sheet = plan.sheet(messages);
-            PlanText.lines(sheet, messages).forEach(invocation::println);
-            invocation.println("");
-            var runner = PlanRunner.of(cluster.connection());
-            ApplyCommand.refuse(
-                    runner.refusals(plan, Consent.to(plan).onProduction()), ApplyCommand.REFUSED);
+            var facts = ClusterReading.facts(request, cluster, invocation);
+            if (output.isGiven()) {
+                return output.save(request, facts, cluster, invocation);
+            }
+            var plan = Planner.plan(request, facts);
+            ApplyCommand.review(plan, facts.image(), cluster, invocation);
             if (dryRun) {
                 invocation.println(Phrase.of("restore.dryRun"));
-                return RestorePlanner.leavesOut(plan) ? CommandFailure.FAILED : 0;
+                return request.draft(facts).isWhole() ? 0 : CommandFailure.FAILED;
             }
             var consent = options.obtain(plan, cluster, invocation);
             if (options.asks(plan, cluster)) {
-                var again = plan(choice, request, cluster, invocation);
-                if (!RestorePlanner.haveSameSteps(plan, again)) {
+                var now = ClusterReading.facts(request, cluster, invocation);
+                if (!request.draft(now).steps().equals(request.draft(facts).steps())) {
                     throw new CommandFailure(Phrase.of("restore.outdated"), ApplyCommand.OUTDATED);
                 }
-                ApplyCommand.refuse(runner.refusals(again, consent), ApplyCommand.REFUSED);
+                var runner = PlanRunner.of(cluster.connection());
+                ApplyCommand.refuse(
+                        runner.refusals(Planner.plan(request, now), consent), ApplyCommand.REFUSED);
             }
-            return new TerminalRun(invocation, plan).transfer(cluster, consent).isDone()
-                    ? 0
-                    : CommandFailure.FAILED;
+            return ApplyCommand.status(
+                    plan, new TerminalRun(invocation, plan).transfer(cluster, consent));
         }
-    }
-
-    private PlannedChange plan(
-            BackupChoice choice,
-            RestoreRequest request,
-            ConnectedCluster cluster,
-            Invocation invocation)
-            throws InterruptedException {
-        var image = ClusterReading.fresh(cluster, invocation);
-        var server = cluster.connection().api();
-        var now = invocation.clock().instant();
-        return RestorePlanner.read(choice, server, image, invocation.directory(), cluster.remote())
-                .request(
-                        settings
-                                ? request.with(
-                                        SettingsRestore.read(choice.backup(), server, image, now))
-                                : request)
-                .plan(image, PlanningContext.of(cluster.remote()));
     }
 
     private RestoreSelection selection() {

@@ -1,6 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.BackupJournals;
+import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
@@ -39,13 +40,24 @@ final class BackupRunCommand extends ConsoleCommand {
             description = "accept a folder that has lost the backups that were written to it")
     boolean afresh;
 
+    @Mixin private final PlanOutput output = new PlanOutput();
+
     @Override
-    protected int run(Invocation invocation) {
+    protected int run(Invocation invocation) throws InterruptedException {
+        dryRun |= output.isGiven();
         if (afresh && dryRun) {
             throw new CommandFailure(Phrase.of("backupjob.cli.afresh"), CommandFailure.USAGE);
         }
-        var run = new BackupExecution(invocation, content.settings(to), keep.policy());
-        try (var cluster = open(run.settings(), invocation)) {
+        var request = new BackupRequest(content.settings(to), keep.policy());
+        var run = new BackupExecution(invocation, request);
+        try (var cluster = open(request.settings(), invocation)) {
+            if (output.isGiven()) {
+                return output.save(
+                        request,
+                        ClusterReading.facts(request, cluster, invocation),
+                        cluster,
+                        invocation);
+            }
             if (dryRun) {
                 return run.dryRun(cluster);
             }
@@ -54,7 +66,7 @@ final class BackupRunCommand extends ConsoleCommand {
                 journal.startAfresh(to);
             }
             return BackupExecution.recorded(
-                    journal.begin(to, run.settings().scope(), invocation.clock().instant()),
+                    journal.begin(to, request.settings().scope(), invocation.clock().instant()),
                     recorder -> run.take(cluster, recorder));
         }
     }

@@ -1,15 +1,13 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,24 +28,7 @@ import picocli.CommandLine.Parameters;
 final class BackupTestCommand extends ConsoleCommand {
     @Mixin private final ConnectOptions connect = new ConnectOptions();
 
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups, or of one backup")
-    Path from = Path.of("");
-
-    @Option(
-            names = "--backup",
-            paramLabel = "ID",
-            description = "default: the newest, even if it is incomplete")
-    Optional<String> id = Optional.empty();
-
-    @Option(
-            names = "--cluster",
-            paramLabel = "NAME",
-            description = "whose backups to use, if DIR has those of several clusters")
-    String source = "";
+    @Mixin private final BackupLocationOptions backups = new BackupLocationOptions();
 
     @Option(
             names = "--project",
@@ -87,33 +68,18 @@ final class BackupTestCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
-        var request = request();
-        var backup =
-                BackupChoice.of(from, id.orElse("latest"), source, RestoreSelection.EVERYTHING)
-                        .backup();
+        var proof = new BackupProof(backups.location("latest"), request());
+        // Reports the faults of the folder before it connects.
+        var _ = BackupChoice.of(proof.from(), RestoreSelection.EVERYTHING, invocation.clock());
         try (var cluster = connect.open(invocation)) {
-            var image = ClusterReading.fresh(cluster, invocation);
-            var proof =
-                    BackupProof.read(
-                            backup,
-                            request,
-                            cluster.connection().api(),
-                            image,
-                            invocation.directory(),
-                            invocation.clock(),
-                            () -> {});
-            var plan = proof.plan(image, PlanningContext.of(cluster.remote()));
-            var messages = invocation.messages();
-            PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
-            invocation.println("");
-            var consent = Consent.to(plan).onProduction();
-            ApplyCommand.refuse(
-                    PlanRunner.of(cluster.connection()).refusals(plan, consent),
-                    ApplyCommand.REFUSED);
+            var facts = ClusterReading.facts(proof, cluster, invocation);
+            var plan = Planner.plan(proof, facts);
+            ApplyCommand.review(plan, facts.image(), cluster, invocation);
             if (dryRun) {
                 invocation.println(Phrase.of("proof.dryRun"));
-                return proof.leavesOut() ? CommandFailure.FAILED : 0;
+                return proof.draft(facts).leavesOut() ? CommandFailure.FAILED : 0;
             }
+            var consent = Consent.to(plan).onProduction();
             var outcome = new TerminalRun(invocation, plan).transfer(cluster, consent);
             if (outcome.isDone()) {
                 return 0;
@@ -127,7 +93,7 @@ final class BackupTestCommand extends ConsoleCommand {
     /// Returns what the options ask for, or fails if they are wrong.
     ProofRequest request() {
         // An unset shell variable must not turn a check into a mere start.
-        if (Stream.of(id, command, pool, member)
+        if (Stream.of(backups.id, command, pool, member)
                 .flatMap(Optional::stream)
                 .anyMatch(String::isBlank)) {
             throw new CommandFailure(Phrase.of("proof.usage.empty"), CommandFailure.USAGE);

@@ -2,6 +2,9 @@ package dev.pileus.command;
 
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
@@ -44,6 +47,12 @@ final class ClusterReading {
         }
         require(image, Part.SERVER);
         return BackupStatus.inform(image, invocation.directory(), cluster.connection());
+    }
+
+    /// Reads the whole cluster, and what a request needs besides.
+    static Facts facts(Request request, ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException {
+        return Planner.read(request, cluster.sources(invocation), fresh(cluster, invocation));
     }
 
     /// Fails the command unless the given part of the cluster state, such as the instances, was

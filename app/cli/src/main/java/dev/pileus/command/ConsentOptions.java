@@ -3,9 +3,10 @@ package dev.pileus.command;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.transfer.CrossClusterPlan;
+import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// The options that confirm a plan, as a picocli mixin.
@@ -33,29 +34,26 @@ final class ConsentOptions {
                 : Consent.to(plan);
     }
 
-    /// Asks likewise for a plan whose second cluster may be marked as production too.
-    void confirm(CrossClusterPlan plan, ConnectedCluster source, Invocation invocation) {
-        var target =
-                plan.production().map(text -> new ConsentPrompt(text, "--production", production));
-        ConsentPrompt.confirm(
-                invocation,
-                Stream.concat(target.stream(), questions(plan.losses().stream(), source).stream())
-                        .toList());
-    }
-
     /// Returns whether [#obtain] waits for the user.
     boolean asks(PlannedChange plan, ConnectedCluster cluster) {
         return !questions(plan, cluster).stream().allMatch(ConsentPrompt::given);
     }
 
     private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
-        return questions(plan.acknowledgement().stream(), cluster);
-    }
-
-    private List<ConsentPrompt> questions(Stream<Phrase> statements, ConnectedCluster cluster) {
-        var first = statements.map(text -> new ConsentPrompt(text, "--acknowledge", acknowledge));
-        var marked = ConsentPrompt.production(cluster, production);
-        var last = new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes);
-        return Stream.concat(first, Stream.of(marked, last)).toList();
+        var all = new ArrayList<ConsentPrompt>();
+        var statements = plan.acknowledgement().stream();
+        var own = plan instanceof ReopenedPlan reopened ? reopened.current() : plan;
+        if (own instanceof CrossClusterPlan transfer) {
+            // The other cluster may be marked as production too, which --acknowledge must not
+            // confirm.
+            transfer.production()
+                    .ifPresent(
+                            text -> all.add(new ConsentPrompt(text, "--production", production)));
+            statements = transfer.losses().stream();
+        }
+        statements.forEach(text -> all.add(new ConsentPrompt(text, "--acknowledge", acknowledge)));
+        all.add(ConsentPrompt.production(cluster, production));
+        all.add(new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes));
+        return all;
     }
 }

@@ -1,28 +1,22 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Project;
-import dev.pileus.client.ClientException;
-import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
-import dev.pileus.model.internal.transfer.CrossClusterPlan;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.transfer.OtherCluster;
 import dev.pileus.model.internal.transfer.TransferOptions;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.internal.transfer.TransferRequest;
-import dev.pileus.model.internal.transfer.TransferTarget;
 import dev.pileus.model.internal.transfer.VolumeTransferRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "copy",
         description = {
             "Copies or moves an instance to another cluster, refreshes its copy there, or copies a volume.",
-            "Exits with 0 when done, 1 on failure, and 4 if the plan is refused or not confirmed."
+            "Exits with 0 when done, 1 on failure, 4 if the plan is refused or not confirmed, 5 if the result differs, and 6 if it cannot be read."
         })
 final class CopyCommand extends ConsoleCommand {
     @Parameters(
@@ -108,6 +102,8 @@ final class CopyCommand extends ConsoleCommand {
     @Option(names = "--dry-run", description = "only check and print the plan")
     boolean dryRun;
 
+    @Mixin private final PlanOutput output = new PlanOutput();
+
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         if (move && refresh) {
@@ -123,66 +119,42 @@ final class CopyCommand extends ConsoleCommand {
         }
         try (var cluster = connect.open(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);
-            var plan = plan(cluster, image, invocation);
-
-            PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
-            invocation.println("");
-            var consent = Consent.to(plan).onProduction();
-            ApplyCommand.refuse(
-                    PlanRunner.of(cluster.connection()).refusals(plan, consent),
-                    ApplyCommand.REFUSED);
+            var request = request(cluster, image, invocation);
+            var facts = Planner.read(request, cluster.sources(invocation), image);
+            if (output.isGiven()) {
+                return output.save(request, facts, cluster, invocation);
+            }
+            var plan = Planner.plan(request, facts);
+            ApplyCommand.review(plan, image, cluster, invocation);
             if (dryRun) {
                 return 0;
             }
-            confirmations.confirm(plan, cluster, invocation);
-            return new TerminalRun(invocation, plan).transfer(cluster, consent).isDone()
-                            && !plan.keepsOriginal()
-                    ? 0
-                    : CommandFailure.FAILED;
+            var consent = confirmations.obtain(plan, cluster, invocation);
+            return ApplyCommand.status(
+                    plan, new TerminalRun(invocation, plan).transfer(cluster, consent));
         }
     }
 
-    private CrossClusterPlan plan(
-            ConnectedCluster cluster, ClusterImage image, Invocation invocation)
-            throws InterruptedException {
-        var saved =
-                ConnectOptions.found(invocation, cluster.connector(), Objects.requireNonNull(to))
-                        .connection();
-
+    private Request request(ConnectedCluster cluster, ClusterImage image, Invocation invocation) {
         ClusterReading.require(image, Part.INSTANCES);
         var key = new InstanceKey(project, volume ? instance.replaceFirst(".*/", "") : instance);
         if (!volume && image.instance(key).isEmpty()) {
             throw new CommandFailure(Phrase.of("plan.missing", key.title()));
         }
+        var target = OtherCluster.identify(String.valueOf(to), cluster.sources(invocation));
         var place =
                 new ImportTarget(
                         targetProject.isEmpty() ? project : targetProject,
                         name.isEmpty() ? key.name() : name,
                         pool,
                         member);
-        var options =
-                new TransferOptions(
-                        move ? Kind.MOVE : refresh ? Kind.REFRESH : Kind.COPY, mode, place, folder);
-        try {
-            var target =
-                    TransferTarget.read(
-                            saved, cluster.connector(), cluster.book(), invocation.clock());
-            var context = PlanningContext.of(cluster.remote());
-            if (volume) {
-                var original =
-                        new Entity.Volume(
-                                instance.replaceFirst("/.*", ""),
-                                project,
-                                key.name(),
-                                sourceMember);
-                return VolumeTransferRequest.read(
-                                cluster.name(), cluster.connection(), original, target, options)
-                        .plan(image, context);
-            }
-            return TransferRequest.read(cluster.name(), cluster.connection(), key, target, options)
-                    .plan(image, context);
-        } catch (ClientException | FailedException unread) {
-            throw new CommandFailure(ErrorTexts.of(unread));
+        if (volume) {
+            var original =
+                    new Entity.Volume(
+                            instance.replaceFirst("/.*", ""), project, key.name(), sourceMember);
+            return new VolumeTransferRequest(original, target, place, folder);
         }
+        var kind = move ? Kind.MOVE : refresh ? Kind.REFRESH : Kind.COPY;
+        return new TransferRequest(key, target, new TransferOptions(kind, mode, place, folder));
     }
 }

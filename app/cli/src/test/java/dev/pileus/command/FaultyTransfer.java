@@ -9,15 +9,19 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.transfer.OtherCluster;
 import dev.pileus.model.internal.transfer.TransferOptions;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.internal.transfer.TransferRequest;
-import dev.pileus.model.internal.transfer.TransferTarget;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -25,6 +29,8 @@ import dev.pileus.trust.ClientCertificates;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -43,8 +49,6 @@ record FaultyTransfer(Path home, Path archives) {
         var own = new OwnIdentity(home, new ClientCertificates(clock, new SecureRandom()), "test");
         var connector =
                 new Connector(book, () -> new FoundRemotes(List.of(), List.of()), own, clock);
-        var a = TransferTarget.read(book.named("a").orElseThrow(), connector, book, clock);
-        var b = TransferTarget.read(book.named("b").orElseThrow(), connector, book, clock);
         var happened = new AtomicBoolean();
         var cancelled = new AtomicBoolean();
         var progress =
@@ -65,7 +69,12 @@ record FaultyTransfer(Path home, Path archives) {
                         return cancelled.get();
                     }
                 };
-        try (var source = a.opener().get()) {
+        try (var source =
+                ((Opening.Opened) connector.open(book.named("a").orElseThrow())).cluster()) {
+            var sources = new Sources(source, "", book, connector, clock);
+            var image =
+                    FreshImage.read(
+                            source.api(), EnumSet.allOf(Part.class), Duration.ofSeconds(15), clock);
             var options =
                     new TransferOptions(
                             kind,
@@ -73,9 +82,12 @@ record FaultyTransfer(Path home, Path archives) {
                             new ImportTarget(
                                     "default", kind == Kind.MOVE ? "web" : "spare", "", ""),
                             archives);
-            var plan =
-                    TransferRequest.read("a", source, new InstanceKey("default", "web"), b, options)
-                            .plan(a.image(), PlanningContext.of(""));
+            var request =
+                    new TransferRequest(
+                            new InstanceKey("default", "web"),
+                            OtherCluster.identify("b", sources),
+                            options);
+            var plan = Planner.plan(request, Planner.read(request, sources, image));
             var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
             var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
             assertThat(happened.get() && !outcome.isDone()).as(text).isTrue();

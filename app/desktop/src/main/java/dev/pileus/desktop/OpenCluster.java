@@ -190,8 +190,7 @@ final class OpenCluster implements AutoCloseable {
                         services.time());
         new InstanceActions(context, catalogs).offer();
         new CopyActions(context, catalogs).offer();
-        new TransferActions(context, services.book(), services.connector(), services.time())
-                .offer();
+        new TransferActions(context).offer();
         new IsoActions(context).offer();
         new InstanceTabs(context, inspector).offer();
         new DefinitionTabs(context, history).addTo(inspector);
@@ -200,7 +199,7 @@ final class OpenCluster implements AutoCloseable {
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);
-        new BackupsView(context, services.book().directory(), services.time()).offer();
+        new BackupsView(context).offer();
         rolling =
                 RollingWiring.offer(
                         context, live.observations(), services.book().directory(), services.time());

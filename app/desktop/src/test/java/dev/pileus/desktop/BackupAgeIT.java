@@ -16,6 +16,7 @@ import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
@@ -74,7 +75,18 @@ class BackupAgeIT {
                                     RetentionPolicy.KEEP_ALL,
                                     BackupSchedule.NIGHTLY),
                             job.clock().instant());
-            var plan = job.backUpAsSetUp().change();
+            var plan =
+                    job.journal()
+                            .requireSetup()
+                            .request()
+                            .read(
+                                    new Sources(
+                                            connection,
+                                            "",
+                                            window.services().book(),
+                                            window.services().connector(),
+                                            job.clock()),
+                                    ClusterImage.nothing());
             PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan));
             cluster.client("delete", "db");
             cluster.client("init", RealCluster.IMAGE, "db");

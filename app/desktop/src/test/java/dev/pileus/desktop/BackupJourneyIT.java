@@ -101,7 +101,7 @@ class BackupJourneyIT {
         window.click(".finding-BACKUPS .health-remedy");
         window.click("#backups-run");
         window.awaitClickable("#plan-cancel");
-        assertThat(window.shows("#plan-save")).isFalse();
+        assertThat(window.shows("#plan-save")).isTrue();
         inspect(window, "plan");
         runPlan(window, "is complete");
         window.awaitSaid("3 archives");

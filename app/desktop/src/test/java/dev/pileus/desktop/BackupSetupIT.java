@@ -9,12 +9,15 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.BackupSchedule;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
@@ -64,10 +67,17 @@ class BackupSetupIT {
                             RetentionPolicy.KEEP_ALL,
                             BackupSchedule.NIGHTLY));
             var plan =
-                    job.backUp(
+                    new BackupRequest(
                                     new BackupSettings(offsite, BackupScope.EVERYTHING, ""),
                                     RetentionPolicy.KEEP_ALL)
-                            .change();
+                            .read(
+                                    new Sources(
+                                            connection,
+                                            "",
+                                            window.services().book(),
+                                            window.services().connector(),
+                                            job.clock()),
+                                    ClusterImage.nothing());
             PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan));
             Files.move(
                     new BackupFolder(offsite).read("latest").directory(), offsite.resolve("away"));

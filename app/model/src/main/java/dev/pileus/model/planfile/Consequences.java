@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.members.QuorumTexts;
@@ -96,6 +97,14 @@ final class Consequences {
                 .map(Entity.Volume.class::cast)
                 .flatMap(volume -> context.volume(volume).stream())
                 .forEach(volume -> all.add(identity(volume, messages)));
+        if (plan instanceof Identifying identifying) {
+            identifying.identities().stream()
+                    .map(one ->
+                            new Consequence(
+                                    "identity: " + one,
+                                    messages.text("planfile.fact.identity", one)))
+                    .forEach(all::add);
+        }
         return all;
     }
 

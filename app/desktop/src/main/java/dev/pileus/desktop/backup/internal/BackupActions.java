@@ -2,6 +2,7 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.wizards.WizardDialog;
@@ -14,7 +15,6 @@ import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -25,10 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /// Registers the actions on backups, and opens their forms and plans.
-///
-/// @param configuration the console's configuration directory
-record BackupActions(
-        ClusterContext context, BackupBrowser browser, BackupJob job, Path configuration) {
+record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob job) {
 
     void offer() {
         context.offer(global("backups.do.run", () -> true, this::backUpNow));
@@ -70,15 +67,13 @@ record BackupActions(
 
     /// Opens the restore wizard, for one archive if there is an `item`.
     void restore(StoredBackup backup, Optional<BackupItem> item) {
-        context.<Plannable>ask(
-                done -> new RestoreWorkflow(context, configuration, backup, item, done),
-                this::propose);
+        context.<Proposal>ask(
+                done -> new RestoreWorkflow(context, backup, item, done), this::propose);
     }
 
     void test(BackupSummary backup) {
-        context.<Plannable>ask(
-                done -> new ProofWorkflow(context, job, backup, browser::read, done),
-                this::propose);
+        context.<Proposal>ask(
+                done -> new ProofWorkflow(context, backup, browser::read, done), this::propose);
     }
 
     private Action global(String key, BooleanSupplier applies, Runnable run) {
@@ -130,9 +125,10 @@ record BackupActions(
         } else if (!context.plans().refuseIfReadOnly()) {
             var waiting = context.lifetime().child();
             waiting.atEnd(context.shell().await(Phrase.of("backups.planning"))::close);
-            context.<Plannable>start(
+            var reader = RequestReader.of(context);
+            context.<Proposal>start(
                     "plan a backup",
-                    job::backUpAsSetUp,
+                    () -> job.attempt(job.journal().requireSetup().request(), reader),
                     request -> {
                         waiting.close();
                         propose(request, this::backUpNow);
@@ -147,7 +143,7 @@ record BackupActions(
     private void backUp(BackupScope scope) {
         var consistency =
                 setup().map(one -> one.settings().consistency()).orElse(Consistency.DEFAULT);
-        context.<Plannable>ask(
+        context.<Proposal>ask(
                 done ->
                         new BackupWorkflow(
                                 context, job, suggestedFolder(), scope, consistency, done),
@@ -166,11 +162,10 @@ record BackupActions(
     }
 
     private void prune() {
-        context.<Plannable>ask(
+        context.<Proposal>ask(
                 done ->
                         new PruneWorkflow(
-                                context.tasks(),
-                                job,
+                                context,
                                 browser.folder().orElseThrow(),
                                 new RetentionInputs(setup()),
                                 done),
@@ -195,7 +190,7 @@ record BackupActions(
     }
 
     /// Shows a plan. It rests on files and lists that were read once, so a retry starts afresh.
-    private void propose(Plannable request, Runnable again) {
-        context.plans().propose(Proposal.of(request).retriedBy(again));
+    private void propose(Proposal proposal, Runnable again) {
+        context.plans().propose(proposal.retriedBy(again));
     }
 }

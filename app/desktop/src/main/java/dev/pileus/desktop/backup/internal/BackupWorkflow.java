@@ -1,25 +1,29 @@
 package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
 
 /// Asks for the folder, scope and consistency of a single backup, which deletes no older one.
 final class BackupWorkflow extends FormWorkflow {
+    private final ClusterContext context;
     private final BackupJob job;
     private final FolderInput folder;
     private final ScopeInputs scope;
     private final ConsistencyInputs consistency;
-    private final Consumer<Plannable> finished;
+    private final Consumer<Proposal> finished;
 
     BackupWorkflow(
             ClusterContext context,
@@ -27,8 +31,9 @@ final class BackupWorkflow extends FormWorkflow {
             String folder,
             BackupScope scope,
             Consistency consistency,
-            Consumer<Plannable> finished) {
+            Consumer<Proposal> finished) {
         super(context.tasks(), Phrase.of("backups.run.title"), Phrase.of("wizard.plan"));
+        this.context = context;
         this.job = job;
         this.folder = new FolderInput(folder);
         this.scope = new ScopeInputs(scope, context.image());
@@ -61,10 +66,9 @@ final class BackupWorkflow extends FormWorkflow {
                         scope.scope().orElseThrow(),
                         "",
                         consistency.value().orElseThrow());
-        await(
-                Phrase.of("backups.planning"),
-                () -> job.backUp(settings, RetentionPolicy.KEEP_ALL),
-                finished);
+        var request = new BackupRequest(settings, RetentionPolicy.KEEP_ALL);
+        var reader = RequestReader.of(context);
+        await(Phrase.of("backups.planning"), () -> job.attempt(request, reader), finished);
     }
 
     @Override

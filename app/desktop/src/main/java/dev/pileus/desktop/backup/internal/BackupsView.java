@@ -12,8 +12,6 @@ import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.RecordedRun;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
@@ -30,19 +28,12 @@ public final class BackupsView {
     private final BackupActions actions;
 
     /// Creates the view without reading anything.
-    ///
-    /// @param configuration the console's configuration directory
-    public BackupsView(ClusterContext context, Path configuration, InstantSource time) {
+    public BackupsView(ClusterContext context) {
         this.context = context;
-        browser = new BackupBrowser(context, configuration, time);
+        var job = BackupJob.of(context.plans().sources());
+        browser = new BackupBrowser(context, job.configuration(), job.clock());
         verification = new BackupVerification(context, browser);
-        var clock = time.withZone(context.shell().messages().get().moments().zone());
-        actions =
-                new BackupActions(
-                        context,
-                        browser,
-                        new BackupJob(configuration, context.connection(), clock),
-                        configuration);
+        actions = new BackupActions(context, browser, job);
     }
 
     /// Registers the view and its actions until the connection ends.

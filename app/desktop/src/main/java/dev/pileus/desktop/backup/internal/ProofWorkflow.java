@@ -2,15 +2,16 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.internal.backup.job.BackupJob;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupSummary;
-import dev.pileus.model.request.Plannable;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,23 +23,22 @@ import javafx.beans.property.StringProperty;
 /// Asks which instances of a backup to test, and with which command.
 final class ProofWorkflow extends FormWorkflow {
     private final ClusterContext context;
-    private final BackupJob job;
+
     private final BackupSummary backup;
     private final Runnable tested;
-    private final Consumer<Plannable> finished;
+    private final Consumer<Proposal> finished;
     private final StringProperty names = new SimpleStringProperty("");
     private final StringProperty command = new SimpleStringProperty("");
     private final BooleanProperty privileged = new SimpleBooleanProperty();
 
     ProofWorkflow(
             ClusterContext context,
-            BackupJob job,
             BackupSummary backup,
             Runnable tested,
-            Consumer<Plannable> finished) {
+            Consumer<Proposal> finished) {
         super(context.tasks(), Phrase.of("proof.title"), Phrase.of("wizard.plan"));
         this.context = context;
-        this.job = job;
+
         this.backup = backup;
         this.tested = tested;
         this.finished = finished;
@@ -64,7 +64,7 @@ final class ProofWorkflow extends FormWorkflow {
 
     @Override
     protected void finish() {
-        var request =
+        var options =
                 new ProofRequest(
                         new BackupScope(List.of(), ScopeInputs.words(names.get())),
                         command.get().strip(),
@@ -72,19 +72,16 @@ final class ProofWorkflow extends FormWorkflow {
                         "",
                         "",
                         privileged.get());
+        var request = new BackupProof(BackupLocation.of(backup.directory()), options);
         var image = context.image();
+        var sources = context.plans().sources();
         await(
                 Phrase.of("backups.planning"),
-                () ->
-                        BackupProof.read(
-                                BackupFolder.readOne(backup.directory()),
-                                request,
-                                context.server(),
-                                image,
-                                job.configuration(),
-                                job.clock(),
-                                () -> FxThread.run(tested)),
-                finished);
+                () -> Planner.read(request, sources, image),
+                facts -> {
+                    request.draft(facts).whenEnded(() -> FxThread.run(tested));
+                    finished.accept(Proposal.of(request).with(facts));
+                });
     }
 
     @Override

@@ -1,29 +1,30 @@
 package dev.pileus.desktop.backup.internal;
 
-import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.internal.backup.job.BackupJob;
-import dev.pileus.model.request.Plannable;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
+import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// Asks how many backups to keep. The plan that follows is the preview.
 final class PruneWorkflow extends FormWorkflow {
-    private final BackupJob job;
+    private final ClusterContext context;
     private final Path folder;
     private final RetentionInputs retention;
-    private final Consumer<Plannable> finished;
+    private final Consumer<Proposal> finished;
 
     PruneWorkflow(
-            Tasks tasks,
-            BackupJob job,
+            ClusterContext context,
             Path folder,
             RetentionInputs retention,
-            Consumer<Plannable> finished) {
-        super(tasks, Phrase.of("backups.prune.title"), Phrase.of("wizard.plan"));
-        this.job = job;
+            Consumer<Proposal> finished) {
+        super(context.tasks(), Phrase.of("backups.prune.title"), Phrase.of("wizard.plan"));
+        this.context = context;
         this.folder = folder;
         this.retention = retention;
         this.finished = finished;
@@ -42,8 +43,9 @@ final class PruneWorkflow extends FormWorkflow {
 
     @Override
     protected void finish() {
-        var policy = retention.policy().orElseThrow();
-        await(Phrase.of("backups.reading"), () -> job.prune(folder, policy), finished);
+        var request = new PruneRequest(folder, retention.policy().orElseThrow());
+        var reader = RequestReader.of(context);
+        await(Phrase.of("backups.reading"), () -> reader.apply(request), finished);
     }
 
     @Override

@@ -2,26 +2,25 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.MappingChoice;
 import dev.pileus.model.internal.backup.restore.RestorePlanner;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
-import dev.pileus.model.internal.backup.restore.SettingsRestore;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -36,10 +35,10 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     private static final Phrase WHERE = Phrase.of("backups.restore.where");
 
     private final ClusterContext context;
-    private final Path configuration;
+
     private final StoredBackup backup;
     private final Optional<BackupItem> item;
-    private final Consumer<Plannable> finished;
+    private final Consumer<Proposal> finished;
     private final List<String> projects;
     private final ObjectProperty<Extent> extent = new SimpleObjectProperty<>();
     private final StringProperty project = new SimpleStringProperty();
@@ -66,13 +65,12 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     /// @param item the archive in whose row the wizard was opened
     RestoreWorkflow(
             ClusterContext context,
-            Path configuration,
             StoredBackup backup,
             Optional<BackupItem> item,
-            Consumer<Plannable> finished) {
+            Consumer<Proposal> finished) {
         super(context.tasks(), new Page.What());
         this.context = context;
-        this.configuration = configuration;
+
         this.backup = backup;
         this.item = item;
         this.finished = finished;
@@ -189,46 +187,42 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     @Override
     protected void advance(Page page) {
         var selection = selection().orElseThrow();
+        var from = BackupLocation.of(backup.directory());
+        var waiting = Phrase.of("backups.planning");
+        // Reads the cluster anew for each step, since a failed restore returns to the last page.
+        var reader = RequestReader.of(context);
         switch (page) {
             case Page.What _ ->
-                    plan(planner -> new Page.Where(planner.choices(selection)), this::show);
+                    await(
+                            waiting,
+                            () ->
+                                    RestorePlanner.read(
+                                                    from,
+                                                    selection,
+                                                    reader.sources(),
+                                                    reader.image())
+                                            .choices(selection),
+                            choices -> show(new Page.Where(choices)));
             case Page.Where(var choices) -> {
+                boolean whole = settings.get() && extent.get() == Extent.EVERYTHING;
                 var request =
                         new RestoreRequest(
-                                selection, mapping.changes(choices), newName(), starts.get());
-                boolean whole = settings.get() && extent.get() == Extent.EVERYTHING;
-                var image = context.image();
-                plan(
-                        planner -> planner.request(whole ? withSettings(request, image) : request),
-                        finished);
+                                from,
+                                selection,
+                                mapping.changes(choices),
+                                newName(),
+                                starts.get(),
+                                whole);
+
+                await(waiting, () -> reader.apply(request), finished);
             }
         }
-    }
-
-    private RestoreRequest withSettings(RestoreRequest request, ClusterImage image) {
-        return request.with(SettingsRestore.read(backup, context.server(), image, image.takenAt()));
     }
 
     /// Returns the name of a single item; empty if it keeps its own.
     private String newName() {
         var typed = name.get().strip();
         return extent.get() == Extent.ITEM && !typed.equals(item.orElseThrow().name()) ? typed : "";
-    }
-
-    /// Reads the cluster anew for each step, since a failed restore returns to the last page.
-    private <T> void plan(Function<RestorePlanner, T> question, Consumer<T> answered) {
-        var image = context.image();
-        await(
-                Phrase.of("backups.planning"),
-                () ->
-                        question.apply(
-                                RestorePlanner.read(
-                                        backup,
-                                        context.server(),
-                                        image,
-                                        configuration,
-                                        context.remote())),
-                answered);
     }
 
     @Override

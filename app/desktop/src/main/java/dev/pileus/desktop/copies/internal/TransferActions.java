@@ -3,15 +3,10 @@ package dev.pileus.desktop.copies.internal;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.internal.transfer.TransferTarget;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -20,14 +15,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 /// connection.
 public final class TransferActions {
     private final ClusterContext context;
-    private final ConnectionBook book;
-    private final TransferWorkflow.TargetReader reader;
 
-    public TransferActions(
-            ClusterContext context, ConnectionBook book, Connector connector, InstantSource time) {
+    public TransferActions(ClusterContext context) {
         this.context = context;
-        this.book = book;
-        this.reader = saved -> TransferTarget.read(saved, connector, book, time);
     }
 
     /// Registers the actions until the connection ends.
@@ -45,14 +35,14 @@ public final class TransferActions {
     }
 
     private List<SavedConnection> others() {
-        return book.connections().stream()
+        return context.plans().sources().book().connections().stream()
                 .filter(one -> !one.name().equals(context.clusterName()))
                 .toList();
     }
 
     private void ask(Subject original) {
-        context.<Plannable>ask(
-                done -> new TransferWorkflow(context, original, others(), reader, done),
-                (request, edit) -> context.plans().propose(Proposal.of(request).retriedBy(edit)));
+        context.<Proposal>ask(
+                done -> new TransferWorkflow(context, original, others(), done),
+                (proposal, edit) -> context.plans().propose(proposal.retriedBy(edit)));
     }
 }

@@ -2,6 +2,8 @@ package dev.pileus.desktop.copies.internal;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
@@ -10,13 +12,13 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.transfer.OtherCluster;
 import dev.pileus.model.internal.transfer.TransferOptions;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.internal.transfer.TransferRequest;
-import dev.pileus.model.internal.transfer.TransferTarget;
 import dev.pileus.model.internal.transfer.VolumeTransferRequest;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -42,8 +44,8 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
     private final ClusterContext context;
     private final Subject original;
     private final List<SavedConnection> clusters;
-    private final TargetReader reader;
-    private final Consumer<Plannable> finished;
+
+    private final Consumer<Proposal> finished;
     private final StringProperty cluster = new SimpleStringProperty("");
     private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.COPY);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.AUTO);
@@ -57,22 +59,16 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
     /// A page; the second has the target's state.
     record Page(Optional<ClusterImage> target) {}
 
-    /// Reads the cluster of a connection; blocks.
-    interface TargetReader {
-        TransferTarget read(SavedConnection saved) throws InterruptedException;
-    }
-
     TransferWorkflow(
             ClusterContext context,
             Subject original,
             List<SavedConnection> clusters,
-            TargetReader reader,
-            Consumer<Plannable> finished) {
+            Consumer<Proposal> finished) {
         super(context.tasks(), new Page(Optional.empty()));
         this.context = context;
         this.original = original;
         this.clusters = List.copyOf(clusters);
-        this.reader = reader;
+
         this.finished = finished;
         cluster.set(clusters.getFirst().name());
         name.set(original.name());
@@ -201,38 +197,38 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
 
     @Override
     protected void advance(Page page) {
-        var saved =
-                clusters.stream()
-                        .filter(one -> one.name().equals(cluster.get()))
-                        .findFirst()
-                        .orElseThrow();
-        var waiting = Phrase.of("transfer.form.reading", saved.name());
+        var chosen = cluster.get();
+        var waiting = Phrase.of("transfer.form.reading", chosen);
+        var sources = context.plans().sources();
         if (page.target().isEmpty()) {
-            await(waiting, () -> reader.read(saved).image(), this::showPlace);
+            await(
+                    waiting,
+                    () -> OtherCluster.identify(chosen, sources).read(sources).image(),
+                    this::showPlace);
             return;
         }
-        var source = context.clusterName();
-        var options =
-                new TransferOptions(
-                        kind.get(),
-                        mode.get(),
-                        new ImportTarget(
-                                project.get(), name.get().strip(), pool.get(), member.get()),
-                        TypedPath.parse(folder.get()).orElseThrow());
+        var certificate = page.target().get().server().environment().certificateFingerprint();
+        var request = request(new OtherCluster(chosen, certificate));
+        var reader = RequestReader.of(context);
         // Reads the target again: the user may have created there what an earlier plan missed.
         await(
                 waiting,
-                () -> request(source, reader.read(saved), options),
-                request -> {
+                () -> reader.apply(request),
+                proposal -> {
                     stop();
-                    finished.accept(request);
+                    finished.accept(proposal);
                 });
     }
 
-    private Plannable request(String source, TransferTarget target, TransferOptions options) {
+    private Request request(OtherCluster target) {
+        var place = new ImportTarget(project.get(), name.get().strip(), pool.get(), member.get());
+        var archives = TypedPath.parse(folder.get()).orElseThrow();
         return original instanceof Entity.Volume volume
-                ? VolumeTransferRequest.read(source, context.connection(), volume, target, options)
-                : TransferRequest.read(source, context.connection(), key(), target, options);
+                ? new VolumeTransferRequest(volume, target, place, archives)
+                : new TransferRequest(
+                        key(),
+                        target,
+                        new TransferOptions(kind.get(), mode.get(), place, archives));
     }
 
     private void showPlace(ClusterImage target) {

@@ -1,13 +1,14 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A plan that the source's runner runs, and that also changes another cluster.
-public interface CrossClusterPlan extends StepPlan {
+public interface CrossClusterPlan extends StepPlan, Identifying {
     TransferTarget target();
 
     /// Returns the statements about data that the user must confirm.

@@ -5,14 +5,11 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -76,7 +73,6 @@ final class TransferChecks {
                 target.name());
         refuseIf(survey.crossesProducts() && !archives, "transfer.products");
         refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
-        require(archives ? Right.BACKUPS : Right.EDIT, survey.key(), source);
         if (archives || !survey.volumes().isEmpty()) {
             cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
         }
@@ -92,18 +88,11 @@ final class TransferChecks {
                 !instance.isRunning() && !survey.original().isStopped(),
                 "copies.state",
                 survey.originalTitle());
-        OwnWork.of(source).refusal(member).ifPresent(obstacles::add);
     }
 
     private void checkMove() {
         var title = survey.originalTitle();
-        require(Right.DELETE, survey.key(), source);
-        require(Right.EDIT, survey.key(), source);
-        require(Right.EDIT, survey.options().copy(), target.image());
-        if (survey.deletes()) {
-            require(Right.BACKUPS, survey.key(), source);
-            require(Right.BACKUPS, survey.options().copy(), target.image());
-        }
+
         if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
             cautions.add(Remark.caution("transfer.move.rsync"));
         }
@@ -114,8 +103,6 @@ final class TransferChecks {
                 "security.protection.delete");
         refuseIf(instance.stateful(), "transfer.move.stateful", title);
         if (survey.restarts()) {
-            require(Right.POWER, survey.key(), source);
-            require(Right.POWER, survey.options().copy(), target.image());
             refuseIf(instance.ephemeral(), "copies.ephemeral", title);
             refuseIf(
                     Flags.isOn(instance.setting("security.protection.start")),
@@ -142,7 +129,7 @@ final class TransferChecks {
                                 volume.title(),
                                 String.join(", ", others)));
             } else if (survey.deletes()) {
-                Right.DELETE.refusal(volume.entity(), source).ifPresent(obstacles::add);
+
                 cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
                 losses.add(Phrase.of("transfer.volume.consent", volume.title()));
                 warnOfBackups(volume.title());
@@ -182,7 +169,6 @@ final class TransferChecks {
             return;
         }
         var wanted = survey.options().place();
-        require(Right.EDIT, survey.options().copy(), target.image());
         refuseIf(!earlier.isStopped(), "transfer.refresh.running", title);
         refuseIf(
                 !List.of("", earlier.pool()).contains(wanted.pool())
@@ -282,11 +268,6 @@ final class TransferChecks {
         if (survey.moves() && !attached.isEmpty()) {
             losses.add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));
         }
-    }
-
-    private void require(Right right, InstanceKey key, ClusterImage cluster) {
-        right.refusal(new Entity.Instance(key.project(), key.name()), cluster)
-                .ifPresent(obstacles::add);
     }
 
     private void refuseIf(boolean applies, String key, Object... arguments) {

@@ -50,7 +50,7 @@ final class TransferData {
                 throw new FailedException(Phrase.of("transfer.changed", original.title()));
             }
             var volume = new VolumeCopy(original, one.place());
-            ArchiveTransfer.requireFreeName(target, volume.copy());
+            ArchiveTransfer.requireFreeName(target, volume.place().volume());
             begun.add(volume);
             var files = Optional.of(volume.send(archives, nextPart(share)));
             volumes.add(

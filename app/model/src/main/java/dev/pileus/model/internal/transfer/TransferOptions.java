@@ -11,6 +11,10 @@ import java.util.Locale;
 /// @param place on the target; an empty pool or member is chosen automatically
 /// @param folder holds the archive during an export and import
 public record TransferOptions(Kind kind, Mode mode, ImportTarget place, Path folder) {
+    public TransferOptions {
+        folder = folder.toAbsolutePath();
+    }
+
     /// What happens to the original and to an earlier copy.
     public enum Kind {
         COPY,

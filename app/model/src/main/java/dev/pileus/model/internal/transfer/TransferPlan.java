@@ -55,6 +55,21 @@ public record TransferPlan(
     }
 
     @Override
+    public List<String> identities() {
+        var overwritten =
+                survey.earlier().stream()
+                        .map(InstanceReading::instance)
+                        .map(one ->
+                                survey.copyTitle()
+                                        + " "
+                                        + one.createdAt()
+                                        + " "
+                                        + one.lastUsedAt());
+        return Stream.concat(overwritten, survey.volumes().stream().map(VolumeCopy::identity))
+                .toList();
+    }
+
+    @Override
     public TransferTarget target() {
         return survey.target();
     }

@@ -1,49 +1,69 @@
 package dev.pileus.model.internal.transfer;
 
-import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import java.util.List;
 
-/// A request to copy, refresh or move an instance to another cluster. It holds what was read from
-/// both, which its run reads again, so no plan file can store it.
-public final class TransferRequest implements Plannable {
-    private final TransferSurvey survey;
-
-    TransferRequest(TransferSurvey survey) {
-        this.survey = survey;
-    }
-
-    /// Reads the instance and an earlier copy; blocks.
-    ///
-    /// @param name of the source cluster, as the user knows it
-    /// @throws dev.pileus.client.ClientException if either cannot be read
-    public static TransferRequest read(
-            String name,
-            ClusterConnection source,
-            InstanceKey instance,
-            TransferTarget target,
-            TransferOptions options) {
-        return new TransferRequest(TransferSurvey.read(name, source, instance, target, options));
-    }
-
+/// A request to copy, refresh or move an instance to another cluster.
+public record TransferRequest(InstanceKey instance, OtherCluster target, TransferOptions options)
+        implements Request, Need<TransferSurvey> {
     @Override
     public Entity subject() {
-        return new Entity.Instance(survey.key().project(), survey.key().name());
+        return new Entity.Instance(instance.project(), instance.name());
     }
 
     @Override
-    public TransferPlan plan(ClusterImage image, PlanningContext context) {
-        return draft(image, context);
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of(this);
     }
 
-    /// Computes the whole plan: its own checks cover the rights and the maintenance of both
-    /// clusters.
     @Override
-    public TransferPlan draft(ClusterImage image, PlanningContext context) {
-        return new TransferChecks(survey, image).plan();
+    public TransferSurvey read(Sources sources, ClusterImage image) {
+        return TransferSurvey.read(sources.connection(), instance, target.read(sources), options);
+    }
+
+    @Override
+    public Footprint touches(Facts facts) {
+        var survey = facts.get(this);
+        var copy = survey.place().instance();
+        var here =
+                Footprint.of(survey.mode() == Mode.ARCHIVE ? Right.BACKUPS : Right.EDIT, subject())
+                        .on(survey.instance().location());
+        var there = survey.place().creating(copy);
+        if (survey.moves()) {
+            here = here.and(Right.DELETE, subject()).and(Right.EDIT, subject());
+        }
+        if (survey.moves() || survey.earlier().isPresent()) {
+            there = there.and(Right.EDIT, copy);
+        }
+        if (survey.deletes()) {
+            here = here.and(Right.BACKUPS, subject());
+            there = there.and(Right.BACKUPS, copy);
+        }
+        if (survey.restarts()) {
+            here = here.and(Right.POWER, subject());
+            there = there.and(Right.POWER, copy);
+        }
+        for (var volume : survey.volumes()) {
+            here = here.and(volume.footprint(survey.target()));
+        }
+        for (var volume : survey.deletedVolumes()) {
+            here = here.and(Right.DELETE, volume.entity());
+        }
+        return here.elsewhere(survey.target().image(), there);
+    }
+
+    @Override
+    public TransferPlan draft(Facts facts) {
+        return new TransferChecks(facts.get(this), facts.image()).plan();
     }
 
     /// Returns true, since a failed run undoes its stop and start: no step may be skipped later.

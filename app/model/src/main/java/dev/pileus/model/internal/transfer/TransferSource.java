@@ -2,6 +2,7 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Server;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,7 @@ record TransferSource(
         List<VolumeReading> volumes,
         Map<String, List<String>> volumeBackups) {
     static TransferSource read(
-            String name,
-            ClusterConnection source,
-            InstanceReading original,
-            long bytes,
-            boolean moves) {
+            ClusterConnection source, InstanceReading original, long bytes, boolean moves) {
         var api = source.api();
         var instance = original.instance();
         List<VolumeReading> volumes = moves ? VolumeReading.attached(api, instance) : List.of();
@@ -34,7 +31,7 @@ record TransferSource(
         volumes.forEach(
                 one -> one.storedBackups(api).ifPresent(names -> backups.put(one.title(), names)));
         return new TransferSource(
-                name,
+                ConnectionNames.obvious(source),
                 source.server(),
                 new ProjectRules(api.projects().get(instance.project()).value().config()),
                 api.storagePools().get(original.pool()).value().driver(),

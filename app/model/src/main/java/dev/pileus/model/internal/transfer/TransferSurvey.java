@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// @param earlier the instance that a refresh will overwrite
 /// @param upload how an archive reaches the copy's member
 /// @param translation adapts the configuration to the target, except for the pool
-record TransferSurvey(
+public record TransferSurvey(
         TransferSource source,
         InstanceReading original,
         TransferTarget target,
@@ -42,7 +42,6 @@ record TransferSurvey(
     private static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
 
     static TransferSurvey read(
-            String name,
             ClusterConnection source,
             InstanceKey key,
             TransferTarget target,
@@ -71,7 +70,7 @@ record TransferSurvey(
             var survey =
                     new TransferSurvey(
                             TransferSource.read(
-                                    name, source, original, bytes, options.kind() == Kind.MOVE),
+                                    source, original, bytes, options.kind() == Kind.MOVE),
                             original,
                             target,
                             earlier,

@@ -6,25 +6,14 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.ClusterMarks;
-import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.connections.Connector;
-import dev.pileus.model.connections.Opening;
-import dev.pileus.model.connections.OpeningTexts;
-import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,46 +31,10 @@ public record TransferTarget(
         Set<Entity.Volume> volumes,
         Map<String, MemberState.Usage> standaloneSpace,
         Supplier<ClusterConnection> opener) {
-    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
     public TransferTarget {
         volumes = Set.copyOf(volumes);
         standaloneSpace = Map.copyOf(standaloneSpace);
-    }
-
-    /// Connects and reads; blocks.
-    ///
-    /// @throws FailedException if the cluster cannot be opened
-    public static TransferTarget read(
-            SavedConnection saved, Connector connector, ConnectionBook book, InstantSource time)
-            throws InterruptedException {
-        Supplier<ClusterConnection> opener = () -> open(saved, connector, book);
-        try (var connection = opener.get()) {
-            var image =
-                    FreshImage.read(
-                            connection.api(), EnumSet.allOf(Part.class), MEMBER_TIMEOUT, time);
-            return new TransferTarget(
-                    saved.name(),
-                    connection.mark(),
-                    image,
-                    TargetCheck.volumes(connection.api(), image),
-                    TargetCheck.standaloneSpace(connection.api(), image),
-                    opener);
-        }
-    }
-
-    private static ClusterConnection open(
-            SavedConnection saved, Connector connector, ConnectionBook book) {
-        var opening = connector.open(saved);
-        if (!(opening instanceof Opening.Opened(var connection))) {
-            throw new FailedException(
-                    Phrase.of(
-                            "transfer.unopened",
-                            saved.name(),
-                            new Phrase.Told(messages -> new OpeningTexts(messages).of(opening))));
-        }
-        connection.mark(new ClusterMarks(book, connector).of(connection));
-        return connection;
     }
 
     /// Connects for a change whose plan was confirmed, including its production mark.

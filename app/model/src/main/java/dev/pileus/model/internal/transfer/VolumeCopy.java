@@ -5,9 +5,9 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -16,8 +16,14 @@ import java.util.function.DoubleConsumer;
 
 /// The copy of one custom volume to another cluster, by an archive and never over another volume.
 record VolumeCopy(VolumeReading original, ImportTarget place) {
-    Entity.Volume copy() {
-        return new Entity.Volume(place.pool(), place.project(), place.name(), place.member());
+    Footprint footprint(TransferTarget target) {
+        return Footprint.of(Right.BACKUPS, original.entity())
+                .on(original.entity().location())
+                .elsewhere(target.image(), place.creating(place.volume()));
+    }
+
+    String identity() {
+        return original.title() + " " + original.volume().createdAt();
     }
 
     String copyTitle() {
@@ -34,7 +40,7 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
                             ? Remark.danger("transfer.volume.taken", copyTitle())
                             : remark);
         }
-        Right.BACKUPS.refusal(original.entity(), source).ifPresent(found::add);
+
         if (ProjectRules.of(source, original.volume().project()).blocksExports()) {
             found.add(Remark.danger("transfer.rule.export", original.title()));
         }
@@ -54,7 +60,7 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
     ///
     /// @throws FailedException if it lacks a key or a snapshot
     Exportable verify(ServerApi target) {
-        var arrived = VolumeReading.read(target, copy());
+        var arrived = VolumeReading.read(target, place.volume());
         var missing = original.missingIn(arrived);
         if (!missing.isEmpty()) {
             throw new FailedException(

@@ -3,11 +3,15 @@ package dev.pileus.model.internal.transfer;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -20,46 +24,57 @@ import java.util.Optional;
 import java.util.function.DoubleConsumer;
 
 /// A request to copy one custom volume to another cluster.
-public final class VolumeTransferRequest implements Plannable {
-    private final String source;
-    private final Sending sending;
-
-    private VolumeTransferRequest(String source, Sending sending) {
-        this.source = source;
-        this.sending = sending;
-    }
-
-    /// Reads the volume; blocks.
-    ///
-    /// @param name of the source cluster, as the user knows it
-    /// @param options only their place and folder count
-    /// @throws FailedException unless there is exactly one such volume
-    public static VolumeTransferRequest read(
-            String name,
-            ClusterConnection source,
-            Entity.Volume volume,
-            TransferTarget target,
-            TransferOptions options) {
-        var original = VolumeReading.read(source.api(), volume);
-        var wanted = options.place();
-        var pool = wanted.pool().isEmpty() ? volume.pool() : wanted.pool();
-        var place = target.volumePlace(wanted.project(), wanted.name(), pool, wanted.member());
-        return new VolumeTransferRequest(
-                name, new Sending(new VolumeCopy(original, place), target, options.folder()));
+///
+/// @param place an empty pool or member is chosen automatically
+/// @param folder holds the archive
+public record VolumeTransferRequest(
+        Entity.Volume volume, OtherCluster target, ImportTarget place, Path folder)
+        implements Request, Need<VolumeTransferRequest.Sending> {
+    public VolumeTransferRequest {
+        folder = folder.toAbsolutePath();
     }
 
     @Override
     public Entity subject() {
-        return sending.volume().original().entity();
+        return volume;
     }
 
     @Override
-    public CrossClusterPlan plan(ClusterImage image, PlanningContext context) {
-        return draft(image, context);
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of(this);
+    }
+
+    /// Reads both clusters.
+    ///
+    /// @throws FailedException unless there is exactly one such volume
+    @Override
+    public Sending read(Sources sources, ClusterImage image) {
+        var other = target.read(sources);
+        var original = VolumeReading.read(sources.connection().api(), volume);
+        var pool = place.pool().isEmpty() ? volume.pool() : place.pool();
+        var copy = other.volumePlace(place.project(), place.name(), pool, place.member());
+        return new Sending(
+                ConnectionNames.obvious(sources.connection()),
+                new VolumeCopy(original, copy),
+                other,
+                folder);
     }
 
     @Override
-    public CrossClusterPlan draft(ClusterImage image, PlanningContext context) {
+    public Footprint touches(Facts facts) {
+        var sending = facts.get(this);
+        return sending.volume().footprint(sending.target());
+    }
+
+    @Override
+    public boolean plansRemainder() {
+        return false;
+    }
+
+    @Override
+    public CrossClusterPlan draft(Facts facts) {
+        var sending = facts.get(this);
+        var image = facts.image();
         var target = sending.target();
         var volume = sending.volume();
         var remarks = new ArrayList<>(target.refusals(image));
@@ -73,18 +88,21 @@ public final class VolumeTransferRequest implements Plannable {
         remarks.add(Remark.neutral("transfer.archive", sending.folder().toString()));
         remarks.add(Remark.neutral("transfer.room.unknown"));
         return new Plan(
-                source,
                 sending,
                 remarks.stream().filter(one -> one.tone() == Tone.DANGER).toList(),
                 remarks.stream().filter(one -> one.tone() != Tone.DANGER).toList());
     }
 
-    private record Plan(
-            String source, Sending sending, List<Remark> obstacles, List<Remark> cautions)
+    private record Plan(Sending sending, List<Remark> obstacles, List<Remark> cautions)
             implements CrossClusterPlan {
         @Override
         public TransferTarget target() {
             return sending.target();
+        }
+
+        @Override
+        public List<String> identities() {
+            return List.of(sending.volume().identity());
         }
 
         @Override
@@ -104,7 +122,8 @@ public final class VolumeTransferRequest implements Plannable {
 
         @Override
         public List<Object> arguments() {
-            return List.of(source + ":" + sending.volume().original().title(), sending.title());
+            return List.of(
+                    sending.source() + ":" + sending.volume().original().title(), sending.title());
         }
 
         @Override
@@ -123,7 +142,8 @@ public final class VolumeTransferRequest implements Plannable {
         }
     }
 
-    private record Sending(VolumeCopy volume, TransferTarget target, Path folder)
+    /// The step that sends the volume, with what was read for it.
+    public record Sending(String source, VolumeCopy volume, TransferTarget target, Path folder)
             implements StepPlan.Task {
         String title() {
             return target.name() + ":" + volume.copyTitle();

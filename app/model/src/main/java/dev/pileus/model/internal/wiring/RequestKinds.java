@@ -1,10 +1,16 @@
 package dev.pileus.model.internal.wiring;
 
+import dev.pileus.model.internal.backup.job.BackupRequest;
+import dev.pileus.model.internal.backup.job.PruneRequest;
+import dev.pileus.model.internal.backup.proof.BackupProof;
+import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.transfer.TransferRequest;
+import dev.pileus.model.internal.transfer.VolumeTransferRequest;
 import java.util.List;
 
 /// The requests that plan files hold in format 2. The released `ChangeRequest` lists its own.
@@ -15,6 +21,12 @@ public final class RequestKinds {
             List.of(
                     CopyRequest.class, // instances
                     IsoRequest.class, // installation media
+                    BackupRequest.class,
+                    BackupProof.class,
+                    PruneRequest.class,
+                    RestoreRequest.class,
+                    TransferRequest.class,
+                    VolumeTransferRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
 

@@ -3,22 +3,16 @@ package dev.pileus.model.internal.backup.job;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.internal.backup.retention.PrunePlan;
 import dev.pileus.model.internal.backup.retention.Retention;
-import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
-import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.trust.files.AtomicFile;
@@ -30,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The backups of an open cluster: runs that record themselves, retention and the schedule. Methods
@@ -38,97 +32,26 @@ import java.util.stream.Collectors;
 ///
 /// @param configuration the console's configuration directory
 public record BackupJob(Path configuration, ClusterConnection connection, Clock clock) {
-    /// A request whose plan has been computed from reads of its own.
-    ///
-    /// @param forecast what retention will do
-    /// @param incomplete whether a backup is already known to become incomplete
-    public record Prepared(
-            Subject subject,
-            PlannedChange change,
-            List<RetentionDecision> forecast,
-            boolean incomplete)
-            implements Plannable {
-        @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change;
-        }
-
-        /// Adds no obstacle: a missing right makes a backup incomplete, and retention needs none.
-        @Override
-        public PlannedChange plan(ClusterImage image, PlanningContext context) {
-            return change;
-        }
+    public static BackupJob of(Sources sources) {
+        return new BackupJob(sources.book().directory(), sources.connection(), sources.clock());
     }
-
-    /// The subject of all work that writes to a folder, of which one runs at a time.
-    private record Folder(String name) implements Subject {}
 
     public BackupJournal journal() {
         return new BackupJournals(configuration).of(connection);
     }
 
-    public Prepared backUpAsSetUp() {
-        var setup = journal().requireSetup();
-        return backUp(setup.settings(), setup.retention());
-    }
-
-    /// Prepares a run that is recorded from the moment at which its plan runs, or as failed if it
-    /// cannot be prepared.
-    public Prepared backUp(BackupSettings settings, RetentionPolicy policy) {
+    /// Reads for a backup, and records a failure to do so as a failed run.
+    public <T> T attempt(BackupRequest request, Function<Request, T> reader) {
         try {
-            return preview(settings, policy);
+            return reader.apply(request);
         } catch (ClientException | FailedException e) {
-            journal().recordFailure(settings, ErrorTexts.of(e), clock.instant());
+            journal().recordFailure(request.settings(), ErrorTexts.of(e), clock.instant());
             throw e;
         }
     }
 
-    /// Does the same without recording a failure to prepare.
-    public Prepared preview(BackupSettings settings, RetentionPolicy policy) {
+    Retention retention(Path folder, RetentionPolicy policy) {
         var journal = journal();
-        return backUp(
-                settings,
-                policy,
-                journal,
-                () -> journal.begin(settings.folder(), settings.scope(), clock.instant()));
-    }
-
-    /// Prepares a run whose recording has begun.
-    public Prepared backUp(BackupSettings settings, RetentionPolicy policy, RunRecorder begun) {
-        var journal = journal();
-        begun.confirm(journal);
-        return backUp(settings, policy, journal, () -> begun);
-    }
-
-    private Prepared backUp(
-            BackupSettings settings,
-            RetentionPolicy policy,
-            BackupJournal journal,
-            Supplier<RunRecorder> recording) {
-        journal.journals().requireMounted(settings.folder());
-        new FolderHistory(journal, settings.folder()).requireBackups();
-        var plan = BackupPlan.prepare(connection, settings, clock);
-        var retention = retention(settings.folder(), policy, journal);
-        var forecast =
-                policy.keepsAll()
-                        ? List.<RetentionDecision>of()
-                        : retention.forecast(List.of(plan.expected()));
-        return new Prepared(
-                new Folder(settings.folder().toString()),
-                new RecordedBackupPlan(plan, retention, forecast, recording),
-                forecast,
-                plan.preview().isIncomplete());
-    }
-
-    /// Prepares the deletion of this cluster's old backups.
-    public Prepared prune(Path folder, RetentionPolicy policy) {
-        var retention = retention(folder, policy, journal());
-        var forecast = retention.forecast(List.of());
-        return new Prepared(
-                new Folder(folder.toString()), new PrunePlan(retention, forecast), forecast, false);
-    }
-
-    private Retention retention(Path folder, RetentionPolicy policy, BackupJournal journal) {
         var owners = new BackupOwners(journal);
         return new Retention(
                 new BackupFolder(folder),

@@ -89,6 +89,10 @@ public record BackupSetup(
                 folder, scope, compression, retention, schedule, consistency, other, test);
     }
 
+    public BackupRequest request() {
+        return new BackupRequest(settings(), retention);
+    }
+
     public BackupSettings settings() {
         return new BackupSettings(path(), scope, compression, consistency);
     }

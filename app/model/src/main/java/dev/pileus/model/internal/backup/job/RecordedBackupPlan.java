@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -21,12 +22,17 @@ import java.util.function.Supplier;
 ///
 /// @param forecast what retention will do if the backup succeeds
 /// @param recording records the start of the run
-record RecordedBackupPlan(
+public record RecordedBackupPlan(
         BackupPlan backup,
         Retention retention,
         List<RetentionDecision> forecast,
         Supplier<RunRecorder> recording)
-        implements PlannedChange {
+        implements PlannedChange, Identifying {
+    /// Returns this plan for a run whose recording has begun.
+    public RecordedBackupPlan recordedBy(RunRecorder begun) {
+        return new RecordedBackupPlan(backup, retention, forecast, () -> begun);
+    }
+
     @Override
     public PlanSheet sheet(Messages messages) {
         return backup.preview()
@@ -57,6 +63,11 @@ record RecordedBackupPlan(
     @Override
     public List<Remark> cautions() {
         return backup.preview().cautions();
+    }
+
+    @Override
+    public List<String> identities() {
+        return RetentionDecision.removals(forecast);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
 /// is left behind.
-final class ProofPlan implements PlannedChange {
+public final class ProofPlan implements PlannedChange, Identifying {
     private static final int NAMED = 10;
 
     private final StoredBackup backup;
@@ -33,10 +34,9 @@ final class ProofPlan implements PlannedChange {
     private final List<InstanceTrial> trials;
     private final List<Remark> obstacles;
     private final InstantSource time;
-    private final Runnable ended;
+    private volatile Runnable ended = () -> {};
 
-    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time, Runnable ended) {
-        this.ended = ended;
+    ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
         this.owner = owner;
         this.time = time;
         backup = planner.backup();
@@ -90,6 +90,11 @@ final class ProofPlan implements PlannedChange {
                 obstacle.map(messages::text).orElse(trial.command()),
                 "",
                 obstacle.isPresent() ? Tone.DANGER : Tone.OK);
+    }
+
+    @Override
+    public List<String> identities() {
+        return List.of(backup.identity());
     }
 
     @Override
@@ -186,7 +191,22 @@ final class ProofPlan implements PlannedChange {
                 : request.scope().names().isEmpty();
     }
 
-    boolean leavesOut() {
+    /// Sets what runs after the test, whatever its outcome, on the test's thread.
+    public void whenEnded(Runnable listener) {
+        ended = listener;
+    }
+
+    /// Returns the members that will receive instances.
+    List<String> members() {
+        return trials.stream()
+                .filter(one -> one.obstacle().isEmpty())
+                .flatMap(one -> one.imports().values().stream())
+                .map(one -> one.target().member())
+                .toList();
+    }
+
+    /// Returns whether the plan already shows that something will not be proven.
+    public boolean leavesOut() {
         return !gaps().isEmpty() || trials.stream().anyMatch(one -> one.obstacle().isPresent());
     }
 

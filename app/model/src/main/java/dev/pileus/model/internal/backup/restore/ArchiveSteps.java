@@ -5,9 +5,9 @@ import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +34,7 @@ final class ArchiveSteps {
     private final boolean mixed;
     private final RestoreScope scope;
     private final RestoreRequest request;
+    private final Map<String, String> members;
     private final TargetSurvey survey;
     private final ClusterDefinitions planned;
     private final ConfigRewrite rewrite;
@@ -46,12 +47,13 @@ final class ArchiveSteps {
 
     /// Prepares the planning.
     ///
-    /// @param request with a complete mapping
+    /// @param members the complete mapping
     /// @param planned the definitions that the target will have
     ArchiveSteps(
             RestoreFidelity fidelity,
             RestoreScope scope,
             RestoreRequest request,
+            Map<String, String> members,
             TargetSurvey survey,
             ClusterDefinitions planned,
             ConfigRewrite rewrite,
@@ -60,6 +62,7 @@ final class ArchiveSteps {
         mixed = fidelity.isMixed(scope.items());
         this.scope = scope;
         this.request = request;
+        this.members = members;
         this.survey = survey;
         this.planned = planned;
         this.rewrite = rewrite;
@@ -305,6 +308,11 @@ final class ArchiveSteps {
             details.add(item.capture().words());
         }
         fidelity.add(item, target);
+        draft.touch(
+                target.creating(
+                        item.kind() == BackupItem.Kind.VOLUME
+                                ? target.volume()
+                                : target.instance()));
         draft.add(
                 item.kind() == BackupItem.Kind.VOLUME ? Phase.VOLUMES : Phase.INSTANCES,
                 new Step(
@@ -320,9 +328,7 @@ final class ArchiveSteps {
         if (!request.starts()) {
             draft.add(Remark.neutral("restore.note.stopped"));
         } else if (item.running() || request.selection().isSingle()) {
-            Right.POWER
-                    .refusal(new Entity.Instance(target.project(), target.name()), survey.image())
-                    .ifPresent(draft::add);
+            draft.touch(Footprint.of(Right.POWER, target.instance()));
             draft.add(
                     Phase.STARTS,
                     target.key().title(),
@@ -362,7 +368,7 @@ final class ArchiveSteps {
 
     /// Returns the mapped member. What had none goes to the first that is online.
     private String member(BackupItem item) {
-        var mapped = request.mapping().members().get(item.member());
+        var mapped = members.get(item.member());
         return mapped != null
                 ? mapped
                 : Stream.concat(

@@ -6,7 +6,6 @@ import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,21 +33,15 @@ public final class BackupChoice {
         return new BackupChoice(RestoreSource.of(backup), List.of(), time);
     }
 
-    public static BackupChoice of(
-            Path from, String id, String cluster, RestoreSelection selection) {
-        return of(from, id, cluster, selection, InstantSource.system());
-    }
-
     /// Finds the named backup, or else the newest whole archive of everything selected; blocks. A
     /// backup that is dated in the future counts as the oldest.
     ///
-    /// @param from a folder of backups, or the folder of one
-    /// @param id may be empty, or `latest` for the newest that has ended
-    /// @param cluster the connection name or the beginning of the fingerprint; may be empty if the
-    ///   folder has one cluster
     /// @throws FailedException if there is none, or the cluster is ambiguous
     public static BackupChoice of(
-            Path from, String id, String cluster, RestoreSelection selection, InstantSource time) {
+            BackupLocation location, RestoreSelection selection, InstantSource time) {
+        var from = location.folder();
+        var id = location.id();
+        var cluster = location.cluster();
         var all =
                 (Files.exists(from.resolve(BackupManifest.FILE))
                                 ? List.of(BackupFolder.readOne(from))

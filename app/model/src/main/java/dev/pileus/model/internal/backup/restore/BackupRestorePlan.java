@@ -5,6 +5,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 /// @param remarks obstacles, cautions and notes
 /// @param statements what the user must acknowledge
 /// @param restored the instances and volumes of this run and of interrupted ones
-record BackupRestorePlan(
+public record BackupRestorePlan(
         StoredBackup backup,
         Phrase target,
         List<Step> steps,
@@ -32,8 +34,9 @@ record BackupRestorePlan(
         List<Phrase> statements,
         List<ApiObject> restored,
         RestoreJournal journal,
-        Findings findings)
-        implements StepPlan {
+        Findings findings,
+        Footprint footprint)
+        implements StepPlan, Identifying {
     /// What the plan and its result say about the archives.
     ///
     /// @param backups the IDs of those that hold them
@@ -41,7 +44,7 @@ record BackupRestorePlan(
     record Findings(List<String> backups, List<Remark> cautions, boolean whole) {}
 
     /// Returns whether all that was asked for comes back.
-    boolean isWhole() {
+    public boolean isWhole() {
         return omitted.isEmpty() && findings.whole();
     }
 
@@ -65,6 +68,17 @@ record BackupRestorePlan(
                 new Phrase.FullMoment(backup.startedAt()),
                 restored.size(),
                 target);
+    }
+
+    @Override
+    public List<String> identities() {
+        var all = new ArrayList<>(List.of(backup.identity()));
+        for (var step : steps) {
+            if (step.task() instanceof ArchiveTask task) {
+                all.add(task.item().label() + " " + task.item().sha256());
+            }
+        }
+        return all;
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Optional;
@@ -15,7 +17,16 @@ public record ImportTarget(String project, String name, String pool, String memb
         return new InstanceKey(project, name);
     }
 
-    Entity.Volume volume() {
+    public Entity.Instance instance() {
+        return new Entity.Instance(project, name);
+    }
+
+    /// Returns the footprint of creating an instance or volume here.
+    public Footprint creating(Entity created) {
+        return Footprint.of(Right.CREATE, created).on(member);
+    }
+
+    public Entity.Volume volume() {
         return new Entity.Volume(pool, project, name, member);
     }
 

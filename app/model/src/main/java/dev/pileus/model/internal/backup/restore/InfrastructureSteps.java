@@ -9,6 +9,7 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -187,7 +188,7 @@ record InfrastructureSteps(
 
     private void create(DefinitionRequest wanted, Phase phase, ApiObject object) {
         var plan = DefinitionPlan.of(wanted, target.image(), commands);
-        Right.CREATE.refusal(wanted.entity(), target.image()).ifPresent(draft::add);
+        draft.touch(Footprint.of(Right.CREATE, wanted.entity()));
         if (!plan.silent().isEmpty()) {
             draft.add(
                     Remark.danger(

@@ -6,6 +6,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
+import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
@@ -34,7 +35,7 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                                 .filter(name -> image.member(name).isPresent())
                                 .distinct()
                                 .toList();
-                requireRight(Right.CREATE, new Entity.Group(group.name()));
+                draft.touch(Footprint.of(Right.CREATE, new Entity.Group(group.name())));
                 draft.add(
                         Phase.GROUPS,
                         new Step(
@@ -82,7 +83,7 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                 Stream.of(ProjectFeatures.PROFILES, ProjectFeatures.VOLUMES, "features.images")
                         .forEach(key -> config.putIfAbsent(key, "false"));
                 var body = new Project.NewProject(name, project.description(), config);
-                requireRight(Right.CREATE, new Entity.Project(name));
+                draft.touch(Footprint.of(Right.CREATE, new Entity.Project(name)));
                 rewrite.keys().losses(name, "project", project.config()).ifPresent(draft::add);
                 draft.add(
                         Phase.PROJECTS,
@@ -174,9 +175,10 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                 continue;
             }
             all.put(object, wanted);
-            requireRight(
-                    isDefault ? Right.EDIT : Right.CREATE,
-                    new Entity.Profile(home, profile.name()));
+            draft.touch(
+                    Footprint.of(
+                            isDefault ? Right.EDIT : Right.CREATE,
+                            new Entity.Profile(home, profile.name())));
             if (isDefault) {
                 draft.add(
                         Phase.PROFILES,
@@ -214,9 +216,5 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                                         && image.definitions()
                                                 .home(one.project(), ProjectFeatures.PROFILES)
                                                 .equals(profile.project()));
-    }
-
-    private void requireRight(Right right, Entity subject) {
-        right.refusal(subject, target.image()).ifPresent(draft::add);
     }
 }

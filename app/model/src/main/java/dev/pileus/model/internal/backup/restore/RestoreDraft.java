@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -48,6 +49,7 @@ final class RestoreDraft {
     private final List<BackupRestorePlan.Omitted> omitted = new ArrayList<>();
     private final Set<Phrase> statements = new LinkedHashSet<>();
     private final List<ApiObject> restored = new ArrayList<>();
+    private final List<Footprint.Touch> touches = new ArrayList<>();
 
     static Phrase some(List<String> names) {
         return Phrase.firstOf(names, NAMED, ", ");
@@ -64,6 +66,10 @@ final class RestoreDraft {
     /// Adds an obstacle, a caution or a note, by its tone.
     void add(Remark remark) {
         remarks.add(remark);
+    }
+
+    void touch(Footprint step) {
+        touches.addAll(step.touches());
     }
 
     /// Warns that an existing definition will be kept, if it differs.
@@ -117,6 +123,7 @@ final class RestoreDraft {
                 List.copyOf(statements),
                 List.copyOf(restored),
                 journal,
-                findings);
+                findings,
+                new Footprint(touches));
     }
 }

@@ -1,26 +1,20 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.StatusCode;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Plans restores into one cluster, as it was when it was read. [#read] and [#request] block.
+/// Plans restores into one cluster, as it was when it was read.
 public final class RestorePlanner {
     private static final Set<Part> NEEDED =
             EnumSet.of(
@@ -62,32 +56,14 @@ public final class RestorePlanner {
         this.ways = ways;
     }
 
-    /// Works as [#read(BackupChoice, ServerApi, ClusterImage, Path, String)], for one backup.
-    public static RestorePlanner read(
-            StoredBackup backup,
-            ServerApi server,
-            ClusterImage image,
-            Path configuration,
-            String remote) {
-        return read(
-                BackupChoice.of(backup, InstantSource.system()),
-                server,
-                image,
-                configuration,
-                remote);
-    }
-
-    /// Reads the backup's definitions, and what the image lacks of the target.
+    /// Reads the backup's definitions, and what the image lacks of the target; blocks.
     ///
-    /// @param configuration the console's configuration directory
-    /// @param remote the target's name in the stock client; may be empty
     /// @throws FailedException if the backup has no usable manifest, or the image is incomplete
     public static RestorePlanner read(
-            BackupChoice choice,
-            ServerApi server,
-            ClusterImage image,
-            Path configuration,
-            String remote) {
+            BackupLocation from, RestoreSelection selection, Sources sources, ClusterImage image) {
+        var choice = BackupChoice.of(from, selection, sources.clock());
+        var server = sources.connection().api();
+        var journal = RestoreJournal.of(sources.book().directory(), image);
         var manifest = choice.backup().requireManifest();
         NEEDED.stream()
                 .flatMap(part -> Doubt.about(image, part).stream())
@@ -99,9 +75,8 @@ public final class RestorePlanner {
         return new RestorePlanner(
                 choice,
                 saved,
-                TargetSurvey.read(
-                        server, image, manifest, saved, RestoreJournal.of(configuration, image)),
-                remote,
+                TargetSurvey.read(server, image, manifest, saved, journal),
+                sources.remote(),
                 member -> MemberUpload.to(server, member));
     }
 
@@ -110,33 +85,12 @@ public final class RestorePlanner {
         return new MappingDefaults(scope(selection), target.image()).choices();
     }
 
-    /// Returns a request whose plan is fixed. Its steps check again that each name is free.
-    public Plannable request(RestoreRequest request) {
-        return new Prepared(new Restoring(backup.id()), plan(request));
+    StoredBackup backup() {
+        return backup;
     }
 
-    /// Returns whether the plan of a restore leaves out something that was asked for.
-    public static boolean leavesOut(PlannedChange plan) {
-        return plan instanceof BackupRestorePlan restore && !restore.isWhole();
-    }
-
-    /// Returns whether two plans of a restore would send the same requests.
-    public static boolean haveSameSteps(PlannedChange one, PlannedChange other) {
-        return one instanceof BackupRestorePlan first
-                && other instanceof BackupRestorePlan second
-                && first.steps().equals(second.steps());
-    }
-
-    private record Restoring(String name) implements Subject {}
-
-    private record Prepared(Subject subject, PlannedChange fixed) implements Plannable {
-        @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return fixed;
-        }
-    }
-
-    BackupRestorePlan plan(RestoreRequest request) {
+    /// Reads the start of each archive; blocks.
+    BackupRestorePlan plan(RestoreRequest request, Optional<SettingsRestore> settings) {
         var draft = new RestoreDraft();
         var scope = scope(request.selection());
         var fidelity = new RestoreFidelity(choice.source(), target.image(), choice.time(), ways);
@@ -155,18 +109,14 @@ public final class RestorePlanner {
             new ArchiveSteps(
                             fidelity,
                             scope,
-                            new RestoreRequest(
-                                    request.selection(),
-                                    mapping,
-                                    request.newName(),
-                                    request.starts()),
+                            request,
+                            mapping.members(),
                             target,
                             planned,
                             rewrite,
                             draft)
                     .addAll();
-            request.settings()
-                    .ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
+            settings.ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
             addDoubts(scope, request.selection(), draft);
             fidelity.notes().forEach(draft::add);
         }

@@ -1,35 +1,59 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.model.internal.backup.store.FolderRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import java.util.Optional;
 
-/// What the user asks of a restore.
+/// A request to restore from a backup. The steps of its plan check again that each name is free.
 ///
 /// @param newName for one instance or volume; empty to keep its name
 /// @param starts whether to start a single instance, or of several those that were running
-/// @param settings present if settings, trusted clients and images are restored too
+/// @param settings whether settings, trusted clients and images are restored too
 public record RestoreRequest(
+        BackupLocation from,
         RestoreSelection selection,
         RestoreMapping mapping,
         String newName,
         boolean starts,
-        Optional<SettingsRestore> settings) {
-    /// Creates a request without settings.
-    public RestoreRequest(
-            RestoreSelection selection, RestoreMapping mapping, String newName, boolean starts) {
-        this(selection, mapping, newName, starts, Optional.empty());
-    }
+        boolean settings)
+        implements FolderRequest<BackupRestorePlan> {
+    private record Restoring(String name) implements Subject {}
 
     public RestoreRequest {
         newName = newName.equals(selection.name()) ? "" : newName;
         if (!newName.isEmpty() && !selection.isSingle()) {
             throw new IllegalArgumentException("Only one instance or volume can get a new name");
         }
-        if (settings.isPresent() && !selection.equals(RestoreSelection.EVERYTHING)) {
+        if (settings && !selection.equals(RestoreSelection.EVERYTHING)) {
             throw new IllegalArgumentException("Settings belong to the whole cluster");
         }
     }
 
-    public RestoreRequest with(SettingsRestore added) {
-        return new RestoreRequest(selection, mapping, newName, starts, Optional.of(added));
+    @Override
+    public Subject subject() {
+        return new Restoring(from.name());
+    }
+
+    /// Returns what the steps touch. An instance or volume that would be refused has none, and is
+    /// left out.
+    @Override
+    public Footprint touches(Facts facts) {
+        return draft(facts).footprint();
+    }
+
+    @Override
+    public BackupRestorePlan read(Sources sources, ClusterImage image) {
+        var planner = RestorePlanner.read(from, selection, sources, image);
+        var server = sources.connection().api();
+        var now = sources.clock().instant();
+        return planner.plan(
+                this,
+                settings
+                        ? Optional.of(SettingsRestore.read(planner.backup(), server, image, now))
+                        : Optional.empty());
     }
 }

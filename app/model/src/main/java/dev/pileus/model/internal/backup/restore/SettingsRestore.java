@@ -4,6 +4,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -13,7 +15,6 @@ import dev.pileus.model.text.Remark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// The settings, trusted clients and images of a backup, and those that a target has now. Plans
@@ -21,19 +22,21 @@ import java.util.TreeMap;
 ///
 /// @param present its images are all that the target has; its `members` are empty
 /// @param keys tells which server keys the target knows
-public record SettingsRestore(
+record SettingsRestore(
         StoredBackup backup,
         SavedSettings saved,
         SavedSettings present,
         KeyTranslation keys,
         Instant now) {
 
+    private static final Footprint FOOTPRINT = Footprint.of(Right.ADMINISTER, new Entity.Console());
+
     /// Reads a backup's settings and the target's; blocks.
     ///
     /// @throws dev.pileus.model.change.StepPlan.FailedException if those of the backup are damaged
-    public static SettingsRestore read(
+    static SettingsRestore read(
             StoredBackup backup, ServerApi server, ClusterImage image, Instant now) {
-        if (!SavedSettings.isIn(backup) || refusal(image).isPresent()) {
+        if (!SavedSettings.isIn(backup) || !Planner.refusals(FOOTPRINT, image).isEmpty()) {
             var none = SavedSettings.NONE;
             return new SettingsRestore(backup, none, none, KeyTranslation.NONE, now);
         }
@@ -62,10 +65,6 @@ public record SettingsRestore(
                 now);
     }
 
-    private static Optional<Remark> refusal(ClusterImage image) {
-        return Right.ADMINISTER.refusal(new Entity.Console(), image);
-    }
-
     /// Adds the steps, or the reason why there can be none.
     ///
     /// @param planned the definitions that the target will have
@@ -79,7 +78,7 @@ public record SettingsRestore(
             draft.add(Remark.danger("backupsettings.absent", backup.id()));
             return;
         }
-        refusal(target.image()).ifPresent(draft::add);
+        draft.touch(FOOTPRINT);
         scope.manifest().omissions().stream()
                 .filter(one -> one.reason() == BackupOmission.Reason.SETTINGS_HIDDEN)
                 .findFirst()

@@ -12,10 +12,9 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.ImportLimits.Content;
 import dev.pileus.model.internal.forecast.ProcessorArchitectures;
 import dev.pileus.model.internal.instances.InstanceNameRule;
-import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability;
-import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -139,9 +138,7 @@ public final class TargetCheck {
         var instance = ExpandedInstance.of(source, target, rewrite, definitions);
         InstanceNameRule.problem(image, target.project(), target.name())
                 .ifPresent(why -> found.add(new Remark(Tone.DANGER, why)));
-        Right.CREATE
-                .refusal(new Entity.Instance(target.project(), target.name()), image)
-                .ifPresent(found::add);
+        found.addAll(Planner.refusals(target.creating(target.instance()), image));
         var need = need(target, source.isVirtualMachine(), bytes, content);
         checkPlace(target, need, found);
         limits(target)
@@ -199,7 +196,7 @@ public final class TargetCheck {
         if (!source.hasFiles() && !image.capabilities().hasBlockVolumes()) {
             found.add(Remark.danger("restore.check.block"));
         }
-        Right.CREATE.refusal(volume, image).ifPresent(found::add);
+        found.addAll(Planner.refusals(target.creating(volume), image));
         var need = need(target, !source.hasFiles(), bytes, content);
         checkPlace(target, need, found);
         limits(target)
@@ -237,11 +234,8 @@ public final class TargetCheck {
         if (definitions.project(target.project()).isEmpty()) {
             found.add(Remark.danger("restore.check.project", target.project()));
         }
-        if (!target.member().isEmpty()) {
-            if (!online.contains(target.member())) {
-                found.add(Remark.danger("exports.import.away", target.member()));
-            }
-            OwnWork.of(image).refusal(target.member()).ifPresent(found::add);
+        if (!target.member().isEmpty() && !online.contains(target.member())) {
+            found.add(Remark.danger("exports.import.away", target.member()));
         }
         if (definitions
                         .pool(target.pool())

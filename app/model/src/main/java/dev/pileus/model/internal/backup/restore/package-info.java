@@ -1,4 +1,4 @@
-/// Restores backups. `RestorePlanner` is the entry point; `TargetCheck` and `ArchiveImport` also
+/// Restores backups. `RestoreRequest` is the entry point; `TargetCheck` and `ArchiveImport` also
 /// serve copies between clusters.
 @NullMarked
 package dev.pileus.model.internal.backup.restore;

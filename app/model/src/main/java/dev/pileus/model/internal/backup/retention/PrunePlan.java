@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /// Deletes and thins old backups, and never removes an archive that it has shown as staying.
 public record PrunePlan(Retention retention, List<RetentionDecision> shown)
-        implements PlannedChange {
+        implements PlannedChange, Identifying {
     public PrunePlan {
         shown = List.copyOf(shown);
     }
@@ -54,6 +55,11 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                 "",
                 new PlanSheet.Approval(
                         messages.text("retention.delete"), obstacles().isEmpty(), true, ""));
+    }
+
+    @Override
+    public List<String> identities() {
+        return RetentionDecision.removals(shown);
     }
 
     @Override

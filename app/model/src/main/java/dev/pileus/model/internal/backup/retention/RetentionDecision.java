@@ -7,6 +7,7 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// What retention does with one backup.
@@ -29,6 +30,14 @@ public record RetentionDecision(
                 all.stream().filter(one -> !one.isKept()).map(RetentionDecision::name).toList(),
                 5,
                 ", ");
+    }
+
+    /// Lists each backup that loses archives, with those that stay.
+    public static List<String> removals(List<RetentionDecision> all) {
+        return all.stream()
+                .filter(RetentionDecision::removes)
+                .map(one -> one.name() + " " + new TreeSet<>(one.remainingFiles()))
+                .toList();
     }
 
     /// Says how much room the backups take that only a last copy keeps, since they never expire.

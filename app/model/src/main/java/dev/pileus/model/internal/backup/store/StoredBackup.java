@@ -139,6 +139,11 @@ public record StoredBackup(
         return manifest.orElseThrow(() -> new FailedException(why));
     }
 
+    /// Returns the ID with the fingerprint of the cluster that was backed up.
+    public String identity() {
+        return id + " " + requireManifest().cluster().certificate();
+    }
+
     public boolean isComplete() {
         return state == State.COMPLETE;
     }

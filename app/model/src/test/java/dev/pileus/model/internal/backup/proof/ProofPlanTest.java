@@ -114,7 +114,7 @@ class ProofPlanTest {
         var scope = new BackupScope(List.of(), names);
         request = new ProofRequest(scope, "", request.limit(), "", "", false);
         var owner = new ScratchOwner(Path.of("unused"), "cluster", "me");
-        return new ProofPlan(planner(WEB), owner, InstantSource.fixed(Instant.EPOCH), () -> {});
+        return new ProofPlan(planner(WEB), owner, InstantSource.fixed(Instant.EPOCH));
     }
 
     /// Plans for a target that has only the member `m1` and the pool `spare`.

@@ -187,10 +187,9 @@ class BackupChoiceTest {
 
         assertThat(
                         BackupChoice.of(
-                                        folder.resolve("from tape"),
-                                        "",
-                                        "",
-                                        RestoreSelection.EVERYTHING)
+                                        BackupLocation.of(folder.resolve("from tape")),
+                                        RestoreSelection.EVERYTHING,
+                                        InstantSource.system())
                                 .backup()
                                 .isComplete())
                 .isTrue();
@@ -199,9 +198,7 @@ class BackupChoiceTest {
 
     private BackupChoice choose(String id, String cluster) {
         return BackupChoice.of(
-                folder,
-                id,
-                cluster,
+                new BackupLocation(folder, id, cluster),
                 selection,
                 InstantSource.fixed(Instant.parse("2026-02-01T00:00:00Z")));
     }

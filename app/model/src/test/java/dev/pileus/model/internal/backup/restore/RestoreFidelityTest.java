@@ -16,6 +16,7 @@ import dev.pileus.model.text.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,7 +39,8 @@ class RestoreFidelityTest {
 
         var plan =
                 backup.plan(
-                        BackupChoice.of(folder, "", "", selection),
+                        BackupChoice.of(
+                                BackupLocation.of(folder), selection, InstantSource.system()),
                         image(),
                         selection,
                         RestoreMapping.NONE);
@@ -55,7 +57,7 @@ class RestoreFidelityTest {
         selection = RestoreSelection.instance("", "web");
 
         assertThat(plan().steps()).hasSize(1);
-        assertThat(RestorePlanner.leavesOut(plan())).isTrue();
+        assertThat(plan().isWhole()).isFalse();
         assertThat(cautions(plan())).contains("may lack files");
     }
 

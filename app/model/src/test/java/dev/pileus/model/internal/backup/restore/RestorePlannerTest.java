@@ -11,6 +11,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -259,7 +260,7 @@ class RestorePlannerTest {
         scene.restricted();
         backup.projects.add(new Project("shop", "", Map.of(), List.of()));
 
-        assertThat(plan().obstacles())
+        assertThat(Planner.refusals(plan().footprint(), scene.image()))
                 .extracting(Remark::headline)
                 .containsExactly(Phrase.of("plan.forbidden"));
     }

@@ -187,6 +187,14 @@ final class SampleBackup {
                         new RestoreJournal(Path.of("unused")),
                         earlier);
         return new RestorePlanner(choice, definitions(), survey, "", _ -> way)
-                .plan(new RestoreRequest(selection, mapping, "", false));
+                .plan(
+                        new RestoreRequest(
+                                BackupLocation.of(Path.of("unused")),
+                                selection,
+                                mapping,
+                                "",
+                                false,
+                                false),
+                        Optional.empty());
     }
 }

@@ -1,0 +1,71 @@
+package dev.pileus.command;
+
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.planfile.PlanFileException;
+import dev.pileus.model.planfile.PlanFormat;
+import dev.pileus.model.planfile.PlannedCluster;
+import dev.pileus.model.planfile.SavedPlan;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The option that saves a plan for `pileus apply` instead of running it, as a picocli mixin.
+final class PlanOutput {
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            order = 100,
+            description = "only save the plan in this file; - prints the file instead of the plan")
+    private @Nullable Path output;
+
+    boolean isGiven() {
+        return output != null;
+    }
+
+    /// Prints a request's plan, and saves it if the option is given. Returns the exit status.
+    int save(Request request, Facts facts, ConnectedCluster cluster, Invocation invocation) {
+        var image = facts.image();
+        var plan = Planner.plan(request, facts);
+        boolean piped = output != null && output.toString().equals("-");
+        if (!piped) {
+            PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
+        }
+        if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
+            var why =
+                    plan.obstacles().isEmpty()
+                            ? Phrase.of("command.plan.empty")
+                            : Phrase.of(
+                                    "command.plan.obstacle",
+                                    plan.obstacles().getFirst().headline());
+            throw new CommandFailure(why, ApplyCommand.REFUSED);
+        }
+        if (output == null) {
+            return 0;
+        }
+        try {
+            var identity = PlannedCluster.of(cluster.name(), cluster.connection(), image);
+            var file =
+                    SavedPlan.of(
+                            Requests.plannable(request),
+                            image,
+                            Contexts.of(facts),
+                            identity,
+                            invocation.messages());
+            if (piped) {
+                invocation.out().print(PlanFormat.asciiText(file));
+            } else {
+                PlanFormat.save(file, output);
+                invocation.println("");
+                invocation.println(Phrase.of("command.plan.saved", output.toString()));
+            }
+            return 0;
+        } catch (PlanFileException unsaved) {
+            throw new CommandFailure(unsaved.words());
+        }
+    }
+}

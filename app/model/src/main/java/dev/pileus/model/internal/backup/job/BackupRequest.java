@@ -1,0 +1,44 @@
+package dev.pileus.model.internal.backup.job;
+
+import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.internal.backup.run.BackupPlan;
+import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.store.FolderRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+
+/// A request to take a backup, and then to apply a retention policy to its folder.
+public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
+        implements FolderRequest<RecordedBackupPlan> {
+    @Override
+    public Subject subject() {
+        return new Folder(settings.folder().toString());
+    }
+
+    /// Returns nothing: a missing right or an absent member makes a backup incomplete, which is
+    /// better than none.
+    @Override
+    public Footprint touches(Facts facts) {
+        return Footprint.NONE;
+    }
+
+    @Override
+    public RecordedBackupPlan read(Sources sources, ClusterImage image) {
+        var job = BackupJob.of(sources);
+        var journal = job.journal();
+        var folder = settings.folder();
+        journal.journals().requireMounted(folder);
+        new FolderHistory(journal, folder).requireBackups();
+        var plan = BackupPlan.prepare(job.connection(), settings, job.clock());
+        var pruning = job.retention(folder, retention);
+        return new RecordedBackupPlan(
+                plan,
+                pruning,
+                retention.keepsAll() ? List.of() : pruning.forecast(List.of(plan.expected())),
+                () -> journal.begin(folder, settings.scope(), job.clock().instant()));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.pileus.model.internal.backup.job;
+
+import dev.pileus.model.internal.backup.retention.PrunePlan;
+import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.internal.backup.store.FolderRequest;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
+import java.nio.file.Path;
+import java.util.List;
+
+/// A request to delete those of a cluster's backups that a policy does not keep.
+public record PruneRequest(Path folder, RetentionPolicy retention)
+        implements FolderRequest<PrunePlan> {
+    public PruneRequest {
+        folder = folder.toAbsolutePath();
+    }
+
+    @Override
+    public Subject subject() {
+        return new Folder(folder.toString());
+    }
+
+    @Override
+    public Footprint touches(Facts facts) {
+        return Footprint.NONE;
+    }
+
+    @Override
+    public PrunePlan read(Sources sources, ClusterImage image) {
+        var pruning = BackupJob.of(sources).retention(folder, retention);
+        return new PrunePlan(pruning, pruning.forecast(List.of()));
+    }
+}
