@@ -58,6 +58,8 @@ final class RequestSamples {
     static List<Sample> all(Path folder) throws IOException {
         var all = new ArrayList<>(released(folder));
         all.add(certificate());
+        all.addAll(DataSamples.transfers(folder));
+        all.addAll(DataSamples.backups(folder));
         return all;
     }
 

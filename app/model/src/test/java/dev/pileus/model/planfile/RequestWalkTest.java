@@ -29,6 +29,7 @@ import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.RequestSamples.Sample;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.io.File;
@@ -69,7 +70,7 @@ class RequestWalkTest {
                 classes().stream()
                         .filter(one ->
                                 Request.class.isAssignableFrom(one)
-                                        || ChangeRequest.class.isAssignableFrom(one))
+                                        || Plannable.class.isAssignableFrom(one))
                         .filter(one -> !one.isInterface() && one != Sequel.class)
                         .map(Class::getName)
                         .filter(name -> !name.startsWith(Requests.class.getName() + "$"));

@@ -34,7 +34,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Builds a backup of the members m1 and m2 with the pool `local`, and plans its restore.
-final class SampleBackup {
+public final class SampleBackup {
     final List<Project> projects =
             new ArrayList<>(List.of(new Project("default", "", Map.of(), List.of())));
     final List<Profile> profiles = new ArrayList<>();
@@ -58,7 +58,7 @@ final class SampleBackup {
     }
 
     /// Adds an instance whose keys and devices are all its own.
-    SampleBackup add(Guest guest) {
+    public SampleBackup add(Guest guest) {
         ObjectNode json = Json.mapper().valueToTree(guest.instance());
         json.set("config", json.get("expanded_config"));
         json.set("devices", json.get("expanded_devices"));
@@ -123,7 +123,7 @@ final class SampleBackup {
     }
 
     /// Writes the backup with archives of one byte.
-    Path write(Path directory) throws IOException {
+    public Path write(Path directory) throws IOException {
         Files.createDirectory(directory);
         var content = new byte[] {'x'};
         for (int i = 0; i < items.size(); i++) {
