@@ -38,7 +38,8 @@ class SavedDataPlansIT {
         var folder = files.resolve("backups");
         saved.run(0, "backup", "run", "--connect=a", "--to=" + folder, "-o", file("backup"));
         assertThat(folder).doesNotExist();
-        assertThat(saved.run(0, "apply", file("backup"), "--yes")).contains("is complete");
+        assertThat(saved.run(0, "apply", file("backup"), "--yes"))
+                .contains("is complete", "holds every file");
 
         String[] restore = {
             "backup",
@@ -58,7 +59,7 @@ class SavedDataPlansIT {
         assertThat(names(a)).containsExactly("web");
 
         saved.run(0, restore);
-        saved.run(0, "apply", file("restore"), "--yes");
+        assertThat(saved.run(0, "apply", file("restore"), "--yes")).contains("twin runs on m1");
         assertThat(SavedClusters.instance(a, "twin").isRunning()).isTrue();
     }
 
@@ -80,7 +81,7 @@ class SavedDataPlansIT {
         ConnectionBook.in(home).rename("b", "a");
         ConnectionBook.in(home).rename("old", "b");
 
-        saved.run(0, apply);
+        assertThat(saved.run(0, apply)).contains("In b: web is stopped");
         assertThat(names(a)).containsExactly("twin");
         assertThat(names(b)).containsExactly("web");
     }

@@ -8,6 +8,8 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.Report;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -47,6 +49,7 @@ final class TransferRun {
     private InstanceReading sent;
 
     private Custody custody = Custody.ORIGINAL;
+    private volatile boolean ended;
 
     /// Which instance of a move is the one to use, which decides the recovery.
     private enum Custody {
@@ -87,14 +90,19 @@ final class TransferRun {
         this.sent = survey.original();
     }
 
-    /// Runs the plan's steps, and recovers if they fail.
+    /// Runs the plan's steps, reads the copy back, and recovers if a step fails.
     Outcome supervise(Supplier<Outcome> steps) {
         Outcome outcome;
         try {
             outcome = ScopedValue.where(CURRENT, this).call(steps::get);
+            if (outcome.isDone() && !survey.deletes()) {
+                var _ = readCopyBack();
+            }
         } catch (RuntimeException unexpected) {
             recover();
             throw unexpected;
+        } finally {
+            ended = true;
         }
         if (outcome.isDone()) {
             return outcome;
@@ -229,7 +237,10 @@ final class TransferRun {
     }
 
     private void requireReplaceable() {
-        require(completed.contains(Stage.VERIFY), "transfer.unready", survey.copyTitle());
+        require(
+                completed.contains(Stage.VERIFY) && readCopyBack().isAsPlanned(),
+                "transfer.unready",
+                survey.copyTitle());
         requireCopyReady();
         requireOriginalUntouched();
         // The exports take long, and a return to the original would lose what the copy writes.
@@ -237,6 +248,13 @@ final class TransferRun {
         data.requireUnwritten();
         requireCopyReady();
         requireOriginalUntouched();
+    }
+
+    private Report readCopyBack() {
+        var readBack = ReadBack.current();
+        readBack.expect(
+                List.of(survey.expectedCopy(() -> Optional.of(target).filter(_ -> !ended))));
+        return readBack.confirm();
     }
 
     private void requireCopyReady() {
@@ -253,6 +271,7 @@ final class TransferRun {
                 source.instances().delete(survey.key().project(), survey.key().name()),
                 TIMEOUT);
         data.deleteVolumes();
+        ReadBack.current().expect(survey.expectedDeletions());
     }
 
     private static void require(boolean holds, String key, String subject) {

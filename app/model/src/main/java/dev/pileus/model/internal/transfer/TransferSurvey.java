@@ -2,6 +2,7 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
+import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
@@ -9,7 +10,10 @@ import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.Entity;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// What was read from both clusters for one transfer, and what follows from it.
@@ -161,6 +166,19 @@ public record TransferSurvey(
                                         one.volume().name(),
                                         pools().getOrDefault(one.pool(), one.pool()),
                                         place.member())))
+                .toList();
+    }
+
+    /// Expects the copy on its member; running if it takes over from a running original.
+    Postcondition expectedCopy(Supplier<Optional<ServerApi>> open) {
+        return new ExpectedCopy(target, open, place().expecting(restarts()));
+    }
+
+    /// Expects that the original is gone, with the volumes that only it uses.
+    List<Postcondition> expectedDeletions() {
+        var volumes = deletedVolumes().stream().map(one -> StoredObjects.volume(one.entity()));
+        return Stream.concat(Stream.of(StoredObjects.instance(key())), volumes)
+                .map(Stored::isGone)
                 .toList();
     }
 

@@ -11,6 +11,8 @@ import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -177,6 +179,8 @@ public record VolumeTransferRequest(
                                         Optional.of(sent))
                                 .requireEqual(there, copy);
                     }
+                    ReadBack.current()
+                            .found(Finding.holds(Phrase.of("transfer.readback.volume", title())));
                 } catch (FailedException failure) {
                     throw new FailedException(
                             Phrase.of("transfer.left.unverified", title()), failure.words());

@@ -49,12 +49,17 @@ final class SampleTransfer {
     }
 
     static TransferSurvey survey(Kind kind, Guest original, Scene target, TransferSource source) {
+        return survey(kind, original, target, source, "");
+    }
+
+    static TransferSurvey survey(
+            Kind kind, Guest original, Scene target, TransferSource source, String member) {
         var image = target.image();
         var options =
                 new TransferOptions(
                         kind,
                         Mode.AUTO,
-                        new ImportTarget("default", "web", "", ""),
+                        new ImportTarget("default", "web", "", member),
                         Path.of("unused"));
         return new TransferSurvey(
                 source,

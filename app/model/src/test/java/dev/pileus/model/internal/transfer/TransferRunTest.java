@@ -16,6 +16,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.readback.FakeTimer;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
 import dev.pileus.model.plan.Guest;
@@ -25,6 +27,7 @@ import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +45,7 @@ class TransferRunTest {
             STOPPED.with("boot.autostart", "false").with(AutostartHold.KEY, "1:");
     private static final String EXPORT = PATH + "/backups/export-ID/export";
 
+    private String member = "";
     private final Script source = server(PATH);
     private final Script target = server("/1.0/instances").refuses("GET " + PATH, 404, "Not found");
     private final ServerClient sourceClient = source.client();
@@ -89,6 +93,15 @@ class TransferRunTest {
     @Test
     void keepsTheOriginalIfTheCopyStopsAfterItsStart() {
         before.remove(Stage.DELETE);
+        assertKept("not in the expected state", "started again");
+    }
+
+    @Test
+    void keepsTheOriginalIfTheCopyRunsOnAnotherMember() {
+        member = "m1";
+        target.begins("POST /1.0/instances@m1", "{\"id\":\"op\",\"status_code\":103}");
+        before.put(Stage.DELETE, () -> shows(target, RUNNING.on("m9")));
+
         assertKept("not in the expected state", "started again");
     }
 
@@ -157,9 +170,18 @@ class TransferRunTest {
                     @Override
                     public void tell(Object row, PlanSheet.State state) {}
                 };
+        var readBack =
+                new FakeTimer()
+                        .during(() ->
+                                new ReadBack(sourceClient, () -> false, () -> {}, new HashMap<>()));
         var run =
                 new TransferRun(
-                        survey(Kind.MOVE, RUNNING, cluster()),
+                        survey(
+                                Kind.MOVE,
+                                RUNNING,
+                                cluster(),
+                                SampleTransfer.source("btrfs", Map.of()),
+                                member),
                         sourceClient,
                         targetClient,
                         new SendProgress(silent, ""));
@@ -170,7 +192,8 @@ class TransferRunTest {
                                             catchRuntimeException(() -> {
                                                 for (var stage : Stage.values()) {
                                                     before.getOrDefault(stage, () -> {}).run();
-                                                    stage.run(sourceClient);
+                                                    readBack.binding()
+                                                            .run(() -> stage.run(sourceClient));
                                                 }
                                             });
                                     return PlannedChange.Outcome.failed(

@@ -11,6 +11,8 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
 import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -73,6 +75,9 @@ final class ProofRun {
         boolean done =
                 passed + started == trials.size()
                         && remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
+        if (done) {
+            ReadBack.current().found(Finding.holds(Phrase.of("proof.readback", trials.size())));
+        }
         var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
         remarks.addFirst(
                 new Remark(

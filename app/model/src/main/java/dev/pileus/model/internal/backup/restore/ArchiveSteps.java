@@ -6,7 +6,9 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -193,7 +195,8 @@ final class ArchiveSteps {
         var missing = needed.stream().filter(one -> !volumes.containsKey(one)).findFirst();
         if (earlier.filter(RestoreJournal.Entry::done).isPresent()) {
             keepRestored(item, target);
-            addStart(item, target);
+            // It may have been moved since the earlier run.
+            addStart(item, target.on(""));
         } else if (earlier.isEmpty() && survey.image().instance(target.key()).isPresent()) {
             draft.omit(title, Phrase.of("restore.item.exists"));
         } else if (changesDependentVolume(item)) {
@@ -320,14 +323,31 @@ final class ArchiveSteps {
                         Phrase.of(actionKey),
                         new Phrase.Joined(" · ", details),
                         "",
-                        new ArchiveTask(backup, item, upload, needs, survey.journal())));
+                        new ArchiveTask(
+                                backup,
+                                item,
+                                upload,
+                                needs,
+                                survey.journal(),
+                                expected(item, target))));
         draft.count(ApiObject.of(item.kind(), target));
+    }
+
+    private List<Postcondition> expected(BackupItem item, ImportTarget target) {
+        if (item.kind() == BackupItem.Kind.VOLUME) {
+            return List.of(StoredObjects.volume(target.volume()).exists());
+        }
+        return starts(item) ? List.of() : List.of(target.expecting(false));
+    }
+
+    private boolean starts(BackupItem item) {
+        return request.starts() && (item.running() || request.selection().isSingle());
     }
 
     private void addStart(BackupItem item, ImportTarget target) {
         if (!request.starts()) {
             draft.add(Remark.neutral("restore.note.stopped"));
-        } else if (item.running() || request.selection().isSingle()) {
+        } else if (starts(item)) {
             draft.touch(Footprint.of(Right.POWER, target.instance()));
             draft.add(
                     Phase.STARTS,

@@ -11,6 +11,8 @@ import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.DamageMark;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -21,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// Verifies one archive of a backup and imports it, or completes the import of an interrupted run.
 ///
 /// @param volumes those that this restore must have imported before
+/// @param postconditions empty for an instance that a later step starts
 record ArchiveTask(
         StoredBackup backup,
         BackupItem item,
         ArchiveImport upload,
         List<ApiObject> volumes,
-        RestoreJournal journal)
-        implements Task {
+        RestoreJournal journal,
+        List<Postcondition> postconditions)
+        implements Task, Expecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
 
@@ -92,7 +96,12 @@ record ArchiveTask(
     }
 
     /// Starts an instance, provided that it is the restored one.
-    record Start(ImportTarget target, RestoreJournal journal) implements Task {
+    record Start(ImportTarget target, RestoreJournal journal) implements Task, Expecting {
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(target.expecting(true));
+        }
+
         @Override
         public void run(ServerApi server) {
             requireRestored(

@@ -3,11 +3,15 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Optional;
+import java.util.Set;
 
 /// Where an instance or custom volume is to be created.
 ///
@@ -32,6 +36,14 @@ public record ImportTarget(String project, String name, String pool, String memb
 
     ImportTarget on(String other) {
         return new ImportTarget(project, name, pool, other);
+    }
+
+    /// Expects an instance here, running or stopped.
+    public Postcondition expecting(boolean running) {
+        var members = member.isEmpty() ? Set.<String>of() : Set.of(member);
+        return ExpectedInstance.moved(
+                new InstanceGoal(key(), "", members, false, InstanceGoal.Power.of(running)),
+                _ -> false);
     }
 
     /// Returns the instance that has this name now; blocks.

@@ -5,10 +5,14 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.planning.Identifying;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,14 +99,28 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                                 .filter(one.remainingFiles()::containsAll)
                                 .isPresent();
         try (var _ = retention.folder().lock()) {
-            var remarks =
-                    retention.delete(
-                            retention.decide(Retention.Listener.of(progress)).stream()
-                                    .filter(one -> !one.removes() || isAgreed.test(one))
-                                    .toList());
+            var decisions =
+                    retention.decide(Retention.Listener.of(progress)).stream()
+                            .filter(one -> !one.removes() || isAgreed.test(one))
+                            .toList();
+            var remarks = retention.delete(decisions);
+            if (Retention.succeeded(remarks)) {
+                decisions.stream()
+                        .filter(one -> !one.isThinned())
+                        .map(PrunePlan::result)
+                        .map(List::of)
+                        .forEach(ReadBack.current()::expect);
+            }
             return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
         } catch (FailedException e) {
             return Outcome.failed(List.of(new Remark(Tone.DANGER, e.words())));
         }
+    }
+
+    private static Postcondition result(RetentionDecision one) {
+        var stored =
+                StoredObjects.ifPresent(
+                        Phrase.verbatim(one.name()), _ -> Files.exists(one.backup().directory()));
+        return one.isKept() ? stored.exists() : stored.isGone();
     }
 }

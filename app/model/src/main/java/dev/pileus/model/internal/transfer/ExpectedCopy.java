@@ -1,0 +1,50 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// A postcondition that is read from the cluster that receives a transfer.
+///
+/// @param open returns the connection of the run; empty after it, when a check connects anew
+record ExpectedCopy(TransferTarget target, Supplier<Optional<ServerApi>> open, Postcondition there)
+        implements Postcondition {
+    @Override
+    public Phrase expected() {
+        return labelled(there.expected());
+    }
+
+    @Override
+    public Finding check(Reading now) {
+        var server = open.get();
+        if (server.isPresent()) {
+            return check(server.get(), now);
+        }
+        try (var connection = target.opener().get()) {
+            return check(connection.api(), now);
+        } catch (FailedException unopened) {
+            return Finding.notConfirmed(expected(), unopened.words());
+        }
+    }
+
+    /// Replaces the usual remedy: starting the copy may give two instances the same addresses.
+    private Finding check(ServerApi server, Reading now) {
+        var found = there.check(new Reading(server).after(now.sinceChange()));
+        return new Finding(
+                found.kind(),
+                found.kind() == Finding.Kind.HOLDS ? expected() : labelled(found.text()),
+                found.kind() == Finding.Kind.DIFFERS
+                        ? Phrase.of("transfer.readback.remedy")
+                        : found.detail(),
+                found.open());
+    }
+
+    private Phrase labelled(Phrase text) {
+        return Phrase.of("transfer.readback.in", target.name(), text);
+    }
+}
