@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.planning.Facts;
@@ -83,7 +84,7 @@ final class ClusterReading {
         return HiddenOutages.await(
                 image,
                 pause -> {
-                    Thread.sleep(pause);
+                    Retry.pause(pause);
                     return fresh(cluster, invocation);
                 });
     }
