@@ -36,6 +36,12 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.PILEUS;
     }
 
+    /// Returns whether a pool or network is created or deleted on one member after the other, so
+    /// that the change stays half done if one is down.
+    public boolean definesOnEachMemberInTurn() {
+        return server.product() != Product.PILEUS;
+    }
+
     /// Returns whether a removal copies a member's images whatever the number of replicas is.
     public boolean savesImagesOnRemoval() {
         return server.product() == Product.PILEUS;

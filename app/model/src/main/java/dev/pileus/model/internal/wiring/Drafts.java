@@ -2,11 +2,13 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.members.AbsentMembers;
 import dev.pileus.model.internal.members.HostServicePlan;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
@@ -26,6 +28,9 @@ final class Drafts {
             case MemberRequest.Evacuate(var member, _) ->
                     HostServicePlan.evacuation(draft, image, member);
             case MemberRequest.Remove(var member) -> HostServicePlan.removal(draft, image, member);
+            case DefinitionChange.Define _ -> AbsentMembers.creation(draft, image);
+            case DefinitionChange.Delete(var entities) ->
+                    AbsentMembers.deletion(draft, entities, image);
             case ConfigChange change when isReviewed && draft.obstacles().isEmpty() ->
                     shared(change, image).map(PlannedChange.class::cast).orElse(draft);
             default -> draft;
