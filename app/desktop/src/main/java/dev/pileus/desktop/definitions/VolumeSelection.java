@@ -5,9 +5,11 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.definitions.VolumeChange.Kind;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.store.Entity;
@@ -179,6 +181,9 @@ final class VolumeSelection {
         }
         var pool = ticked.getFirst().pool();
         var names = selected.stream().map(volume -> KnownVolumes.entity(pool, volume)).toList();
-        context.plans().propose(new VolumeRequest.Batch(kind, names, target));
+        context.plans()
+                .propose(
+                        Proposal.of(new VolumeRequest.Batch(kind, names, target))
+                                .with(Contexts.listed(context.image(), pool, selected)));
     }
 }

@@ -20,6 +20,7 @@ import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.history.History;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
@@ -224,7 +225,7 @@ final class VolumeTab {
         var pool = entity.pool();
         var volume = volumes.find(entity).orElseThrow();
         if (kind == Kind.DELETE) {
-            context.plans().propose(Proposal.of(new VolumeRequest.Delete(entity)));
+            context.plans().propose(proposal(new VolumeRequest.Delete(entity), pool, volume));
         } else if (kind.isOfSnapshot()) {
             context.start(
                     "look for snapshots",
@@ -255,6 +256,11 @@ final class VolumeTab {
                                 context.image(),
                                 context.tasks(),
                                 done),
-                (request, edit) -> context.plans().run(Proposal.of(request).editedBy(edit)));
+                (request, edit) ->
+                        context.plans().run(proposal(request, pool, volume).editedBy(edit)));
+    }
+
+    private Proposal proposal(VolumeRequest request, String pool, StorageVolume volume) {
+        return Proposal.of(request).with(Contexts.listed(context.image(), pool, List.of(volume)));
     }
 }

@@ -103,9 +103,11 @@ public final class PlanService {
         read(proposal, read -> propose(read.request(), options(read)));
     }
 
-    /// Reads what the proposal still needs, in the background.
-    private void read(Proposal proposal, Consumer<Proposal> then) {
+    /// Reads what the proposal still needs, in the background. A form therefore brings its facts
+    /// along: it closes, with no way back, unless the plan appears at once.
+    private void read(Proposal given, Consumer<Proposal> then) {
         var image = cluster.image().get();
+        var proposal = given.with(Contexts.local(sources, image));
         if (proposal.isRead(image)) {
             then.accept(proposal);
         } else if (!refuseIfReadOnly()) {

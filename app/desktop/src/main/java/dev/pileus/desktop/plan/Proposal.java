@@ -13,6 +13,7 @@ import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,9 @@ public final class Proposal {
 
     /// Returns a copy with the facts that a form has read already.
     public Proposal with(Facts read) {
-        return new Proposal(variants, read.values(), next, retry);
+        var all = new HashMap<>(known);
+        all.putAll(read.values());
+        return new Proposal(variants, Map.copyOf(all), next, retry);
     }
 
     /// Returns whether every need of the variants has its value.

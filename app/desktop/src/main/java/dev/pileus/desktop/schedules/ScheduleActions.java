@@ -4,6 +4,8 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.status.States;
@@ -12,6 +14,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -34,7 +37,10 @@ public record ScheduleActions(
                                 entity ->
                                         settings(entity, context.image())
                                                 .ifPresent(settings ->
-                                                        edit((Entity.Instance) entity, settings)))
+                                                        edit(
+                                                                (Entity.Instance) entity,
+                                                                settings,
+                                                                Facts.of(context.image(), ""))))
                         .unless(entity ->
                                 settings(entity, context.image()).isPresent()
                                         ? Optional.empty()
@@ -58,12 +64,18 @@ public record ScheduleActions(
     }
 
     private void editVolume(Entity.Volume subject) {
-        volumes.apply(subject).ifPresent(volume -> edit(subject, SnapshotSettings.of(volume)));
+        volumes.apply(subject)
+                .ifPresent(volume ->
+                        edit(
+                                subject,
+                                SnapshotSettings.of(volume),
+                                Contexts.listed(context.image(), subject.pool(), List.of(volume))));
     }
 
-    private void edit(Entity subject, SnapshotSettings present) {
+    private void edit(Entity subject, SnapshotSettings present, Facts known) {
         context.<ScheduleRequest>ask(
                 done -> new ScheduleWorkflow(subject, present, context.tasks(), done),
-                (request, edit) -> context.plans().run(Proposal.of(request).editedBy(edit)));
+                (request, edit) ->
+                        context.plans().run(Proposal.of(request).with(known).editedBy(edit)));
     }
 }

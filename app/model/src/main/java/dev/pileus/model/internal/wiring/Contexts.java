@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.wiring;
 
+import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Planner;
@@ -8,7 +9,9 @@ import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Converts between the released [PlanningContext] and the planner's [Facts].
@@ -19,8 +22,20 @@ public final class Contexts {
 
     /// Implements `PlanInputs.contextFor`; blocks.
     public static PlanningContext read(Plannable request, Sources sources, ClusterImage image) {
-        var known = Facts.of(image, sources.remote()).with(BASE, BASE.read(sources, image));
-        return of(Planner.read(Requests.of(request), sources, known));
+        return of(Planner.read(Requests.of(request), sources, local(sources, image)));
+    }
+
+    /// Returns the facts that take no request to a server.
+    public static Facts local(Sources sources, ClusterImage image) {
+        return Facts.of(image, sources.remote()).with(BASE, BASE.read(sources, image));
+    }
+
+    /// Returns the facts that a view has from listing the volumes of a pool.
+    public static Facts listed(ClusterImage image, String pool, List<StorageVolume> volumes) {
+        return Facts.of(image, "")
+                .with(
+                        new Needs.Volumes(Set.of(pool)),
+                        context -> context.withVolumes(Map.of(pool, volumes)));
     }
 
     public static Facts facts(ClusterImage image, PlanningContext context) {

@@ -77,7 +77,7 @@ final class Needs {
     interface Part extends Need<UnaryOperator<PlanningContext>> {}
 
     /// The custom volumes of those of the pools that exist.
-    private record Volumes(Set<String> pools) implements Part {
+    record Volumes(Set<String> pools) implements Part {
         @Override
         public UnaryOperator<PlanningContext> read(Sources sources, ClusterImage image) {
             var api = sources.connection().api();
