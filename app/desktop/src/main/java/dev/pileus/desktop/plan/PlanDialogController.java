@@ -179,11 +179,7 @@ final class PlanDialogController {
     /// Returns the retry of a change whose steps have all completed, which only reads.
     private Optional<Recheck> recheck() {
         return execution.flatMap(ran ->
-                ran.status()
-                        .get()
-                        .outcome()
-                        .filter(Recheck::suits)
-                        .map(result -> new Recheck(ran.change(), result)));
+                ran.status().get().outcome().flatMap(result -> Recheck.of(ran.change(), result)));
     }
 
     private void showThatItIsPlanned() {

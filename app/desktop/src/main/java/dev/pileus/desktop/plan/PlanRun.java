@@ -67,7 +67,7 @@ final class PlanRun implements PlannedChange.Progress {
 
     /// Returns the change that was made, also if this run only reads its results again.
     PlannedChange original() {
-        return Recheck.original(change);
+        return Recheck.checkedBy(change).orElse(change);
     }
 
     /// Returns the status, which is updated on the FX thread only.

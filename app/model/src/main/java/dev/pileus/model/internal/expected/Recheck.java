@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// @param outcome that of the run whose results differed or were not confirmed
 public record Recheck(PlannedChange change, Outcome outcome) implements PlannedChange {
     public Recheck {
-        change = original(change);
+        change = checkedBy(change).orElse(change);
     }
 
     /// Returns whether a plan has completed, and only its read-back keeps it from being done.
@@ -23,9 +23,14 @@ public record Recheck(PlannedChange change, Outcome outcome) implements PlannedC
         return !outcome.isDone() && Report.in(outcome.remarks()).isPresent();
     }
 
-    /// Returns the plan whose results a recheck reads; any other plan itself.
-    public static PlannedChange original(PlannedChange plan) {
-        return plan instanceof Recheck again ? again.change : plan;
+    /// Returns the retry that an outcome allows; empty unless it [#suits].
+    public static Optional<Recheck> of(PlannedChange change, Outcome outcome) {
+        return suits(outcome) ? Optional.of(new Recheck(change, outcome)) : Optional.empty();
+    }
+
+    /// Returns the plan whose results a recheck reads; empty for any other plan.
+    public static Optional<PlannedChange> checkedBy(PlannedChange plan) {
+        return plan instanceof Recheck again ? Optional.of(again.change) : Optional.empty();
     }
 
     @Override
