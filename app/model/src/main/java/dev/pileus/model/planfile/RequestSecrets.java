@@ -1,6 +1,6 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.settings.SettingChange;
 import java.util.Collection;
@@ -51,13 +51,13 @@ final class RequestSecrets {
     }
 
     private static Stream<String> inSetting(String key, @Nullable Object value) {
-        return value instanceof String text && SecretSettings.isSecret(key, text)
+        return value instanceof String text && Secrets.isSecret(key, text)
                 ? Stream.of(key)
                 : secrets(key, value);
     }
 
     private static boolean isSecret(String name, String text) {
         return (!text.isEmpty() && SECRET_COMPONENT.matcher(name).matches())
-                || SecretSettings.isSecret("", text);
+                || Secrets.isSecret("", text);
     }
 }

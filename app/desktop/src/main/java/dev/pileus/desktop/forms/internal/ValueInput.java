@@ -1,7 +1,7 @@
 package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.forms.FormKey;
 import dev.pileus.model.text.Messages;
 import java.util.Objects;
@@ -66,7 +66,7 @@ public final class ValueInput {
 
     private static TextInputControl text(FormKey key, String value) {
         if (!key.takesLines() && !value.contains("\n")) {
-            return SecretSettings.isSecret(key.name(), value.isEmpty() ? "?" : value)
+            return Secrets.isSecret(key.name(), value.isEmpty() ? "?" : value)
                     ? new PasswordField()
                     : new TextField();
         }

@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.forms;
 
-import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
@@ -37,7 +37,7 @@ record FieldCommands(StockCommands commands, Entity subject) {
                 && change.after().entrySet().stream()
                         .noneMatch(one ->
                                 one.getValue().contains("\n")
-                                        || SecretSettings.isSecret(
+                                        || Secrets.isSecret(
                                                 change.field().key()
                                                         + (one.getKey().isEmpty()
                                                                 ? ""

@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.model.definitions.ByteSizes;
 import dev.pileus.model.definitions.ConfigOptions;
-import dev.pileus.model.internal.edits.SecretSettings;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -122,7 +122,7 @@ public record FormKey(
         if (type.equals("bool") && choices.contains(value)) {
             return Phrase.of("forms.value." + value);
         }
-        return SecretSettings.isSecret(name, value)
+        return Secrets.isSecret(name, value)
                 ? Phrase.of("settings.value.secret")
                 : SecretValues.shown("", value);
     }
