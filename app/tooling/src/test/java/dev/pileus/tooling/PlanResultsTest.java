@@ -24,35 +24,44 @@ class PlanResultsTest {
 
     /// Those that state no result, with the reason. Add none.
     private static final Map<String, String> WITHOUT_RESULT =
-            Map.ofEntries(entry("AddressChange$Check", READS),
-entry("AddressChange$OnEach", REPAIRS),
-entry("ArchiveImport$OfInstance", "runs only within a task that states the result"),
-entry("ArchiveImport$OfVolume", "runs only within a task that states the result"),
-entry("CephRemovalPlan$Part", "runs on hosts; the removal of the member is read back"),
-entry("ClientRestriction$Change", "runs only within ClientRestriction$Restrict"),
-entry("ClientSteps$Trust", RESTORES),
-entry("DatabaseRepair$StillLost", READS),
-entry("DefinitionTask$Begin", RESTORES),
-entry("DefinitionTask$Constrain", RESTORES),
-entry("DefinitionTask$Create", RESTORES),
-entry("DefinitionTask$CreateOnMembers", RESTORES),
-entry("DefinitionTask$Fill", RESTORES),
-entry("ExportPlan$Export", READS),
-entry("HostServicePlan", WRAPS),
-entry("ImageSteps$Name", RESTORES),
-entry("ImageSteps$Upload", RESTORES),
-entry("JoinPlan$Join", "its caller follows the join in the cluster's state"),
-entry("LxdReconfiguration", REPAIRS),
-entry("MemberSettingSteps$Merge", RESTORES),
-entry("MissingSubject", READS),
-entry("ProofPlan", "ProofRun states the result"),
-entry("RecordedBackupPlan", "its completion states the result"),
-entry("RefusedPlan", READS),
-entry("RemovalTasks$Carry", "verifies the copy before it deletes the original"),
-entry("ReopenedPlan", WRAPS),
-entry("RepairSteps$Command", REPAIRS),
-entry("RepairSteps$Verify", READS),
-entry("TransferRun$Stage", "TransferRun states the result"));
+            Map.ofEntries(
+                    entry("AddressChange$Check", READS),
+                    entry("AddressChange$OnEach", REPAIRS),
+                    entry(
+                            "ArchiveImport$OfInstance",
+                            "runs only within a task that states the result"),
+                    entry(
+                            "ArchiveImport$OfVolume",
+                            "runs only within a task that states the result"),
+                    entry(
+                            "CephRemovalPlan$Part",
+                            "runs on hosts; the removal of the member is read back"),
+                    entry(
+                            "ClientRestriction$Change",
+                            "runs only within ClientRestriction$Restrict"),
+                    entry("ClientSteps$Trust", RESTORES),
+                    entry("DatabaseRepair$StillLost", READS),
+                    entry("DefinitionTask$Begin", RESTORES),
+                    entry("DefinitionTask$Constrain", RESTORES),
+                    entry("DefinitionTask$Create", RESTORES),
+                    entry("DefinitionTask$CreateOnMembers", RESTORES),
+                    entry("DefinitionTask$Fill", RESTORES),
+                    entry("ExportPlan$Export", READS),
+                    entry("HostServicePlan", WRAPS),
+                    entry("ImageSteps$Name", RESTORES),
+                    entry("ImageSteps$Upload", RESTORES),
+                    entry("JoinPlan$Join", "its caller follows the join in the cluster's state"),
+                    entry("LxdReconfiguration", REPAIRS),
+                    entry("MemberSettingSteps$Merge", RESTORES),
+                    entry("MissingSubject", READS),
+                    entry("ProofPlan", "ProofRun states the result"),
+                    entry("RecordedBackupPlan", "its completion states the result"),
+                    entry("RefusedPlan", READS),
+                    entry("RemovalTasks$Carry", "verifies the copy before it deletes the original"),
+                    entry("ReopenedPlan", WRAPS),
+                    entry("RepairSteps$Command", REPAIRS),
+                    entry("RepairSteps$Verify", READS),
+                    entry("TransferRun$Stage", "TransferRun states the result"));
 
     @ArchTest
     static void everyPlanStatesItsResult(JavaClasses classes) {

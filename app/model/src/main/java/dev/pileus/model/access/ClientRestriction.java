@@ -65,8 +65,8 @@ public record ClientRestriction(
         @Override
         public List<Postcondition> postconditions() {
             var restricted =
-                    TrustStore.entry(change.fingerprint()).has(TrustStore.values(change.after()));
-            return List.of(locksOut ? TrustStore.orRefused(restricted) : restricted);
+                    StoredTrust.entry(change.fingerprint()).has(StoredTrust.values(change.after()));
+            return List.of(locksOut ? StoredTrust.orRefused(restricted) : restricted);
         }
     }
 

@@ -103,8 +103,8 @@ public record ClientRevocation(
 
         @Override
         public List<Postcondition> postconditions() {
-            var gone = TrustStore.entry(fingerprint).isGone();
-            return List.of(own ? TrustStore.orRefused(gone) : gone);
+            var gone = StoredTrust.entry(fingerprint).isGone();
+            return List.of(own ? StoredTrust.orRefused(gone) : gone);
         }
     }
 }

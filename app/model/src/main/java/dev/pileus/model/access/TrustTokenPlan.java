@@ -153,8 +153,8 @@ public record TrustTokenPlan(
         public List<Postcondition> postconditions() {
             var scope = new ClientScope(!projects.isEmpty(), projects);
             return List.of(
-                    TrustStore.token(name, token -> token.name().equals(name))
-                            .has(TrustStore.values(scope)));
+                    StoredTrust.token(name, token -> token.name().equals(name))
+                            .has(StoredTrust.values(scope)));
         }
     }
 }

@@ -69,7 +69,7 @@ public record TrustTokenRevocation(
         @Override
         public List<Postcondition> postconditions() {
             return List.of(
-                    TrustStore.token(name, token -> token.operation().equals(operation)).isGone());
+                    StoredTrust.token(name, token -> token.operation().equals(operation)).isGone());
         }
     }
 }

@@ -13,7 +13,7 @@ import dev.pileus.model.internal.definitions.PoolErasures;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.Stored;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -213,7 +213,7 @@ public record DefinitionPlan(
     }
 
     private static Map<String, String> ownKeys(DefinitionRequest wanted, String member) {
-        return Values.withSet(
+        return StoredValues.withSet(
                 kept(wanted, wanted.members().getOrDefault(member, Map.of())),
                 "locations",
                 List.of(member));
@@ -337,7 +337,7 @@ public record DefinitionPlan(
 
         @Override
         public List<Postcondition> postconditions() {
-            var created = Values.with(kept(wanted, common), "status", Presence.CREATED);
+            var created = StoredValues.with(kept(wanted, common), "status", Presence.CREATED);
             return Stream.concat(
                             Stream.of(onMember(wanted, "").isCreatedWith(created)),
                             members.stream()

@@ -4,7 +4,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -126,14 +126,14 @@ public record DefinitionRequest(
     Map<String, String> values(ServerApi server, String member) {
         if (kind == Kind.POOL) {
             var pool = server.storagePools().getAt(member, name);
-            return Values.withSet(
-                    Values.with(pool.config(), "status", pool.status()),
+            return StoredValues.withSet(
+                    StoredValues.with(pool.config(), "status", pool.status()),
                     "locations",
                     pool.locations());
         }
         var network = server.networks().getAt(project, member, name);
-        return Values.withSet(
-                Values.with(network.config(), "status", network.status()),
+        return StoredValues.withSet(
+                StoredValues.with(network.config(), "status", network.status()),
                 "locations",
                 network.locations());
     }

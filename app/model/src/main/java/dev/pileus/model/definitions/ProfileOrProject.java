@@ -8,7 +8,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -94,7 +94,8 @@ public record ProfileOrProject(
                             ? StoredObjects.editable(ResourceKinds.PROFILE, profile)
                             : StoredObjects.editable(
                                     ResourceKinds.PROJECT, new Entity.Project(wanted.name()));
-            return List.of(stored.isCreatedWith(Values.with(config, "description", description)));
+            return List.of(
+                    stored.isCreatedWith(StoredValues.with(config, "description", description)));
         }
     }
 }

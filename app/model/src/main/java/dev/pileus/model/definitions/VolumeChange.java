@@ -13,7 +13,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
@@ -284,7 +284,7 @@ public record VolumeChange(
                 case CREATE ->
                         List.of(
                                 there.isCreatedWith(
-                                        Values.with(
+                                        StoredValues.with(
                                                 volume.config(),
                                                 "content_type",
                                                 volume.contentType())));

@@ -19,7 +19,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
@@ -212,7 +212,7 @@ public record InstanceCreation(
         @Override
         public List<Postcondition> postconditions() {
             var sent =
-                    Values.of(
+                    StoredValues.of(
                             SharedConfig.of(
                                     new ProfileUpdate(
                                             wanted.description(),

@@ -14,7 +14,7 @@ import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -119,7 +119,7 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
                     StoredObjects.editable(
                                     ResourceKinds.PROFILE, new Entity.Profile(PROJECT, "default"))
                             .has(
-                                    Values.of(
+                                    StoredValues.of(
                                             SharedConfig.of(
                                                     new ProfileUpdate("", Map.of(), devices)))));
         }

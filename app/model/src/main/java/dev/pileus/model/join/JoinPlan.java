@@ -10,7 +10,7 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -184,7 +184,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         @Override
         public List<Postcondition> postconditions() {
             var place =
-                    Values.withSet(
+                    StoredValues.withSet(
                             Map.of("failure_domain", placement.failureDomain()),
                             "groups",
                             placement.groups());

@@ -9,7 +9,7 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.Stored;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,17 +114,18 @@ record GroupEditTask(GroupEdit edit) implements Task, Expecting {
 
     @Override
     public List<Postcondition> postconditions() {
-        var before = edit.before().map(Values::of).orElse(Map.of());
+        var before = edit.before().map(StoredValues::of).orElse(Map.of());
         return List.of(
                 edit.after()
                         .map(after ->
-                                stored(after.name()).has(Values.changed(before, Values.of(after))))
+                                stored(after.name())
+                                        .has(StoredValues.changed(before, StoredValues.of(after))))
                         .orElseGet(() -> stored(edit.name()).isGone()));
     }
 
     private static Stored stored(String name) {
         return new Stored(
                 Phrase.verbatim(name),
-                now -> Optional.of(Values.of(now.server().groups().get(name).value())));
+                now -> Optional.of(StoredValues.of(now.server().groups().get(name).value())));
     }
 }

@@ -10,7 +10,7 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
@@ -356,9 +356,9 @@ public record MemberEdit(
             return List.of(
                     StoredObjects.member(change.member())
                             .has(
-                                    Values.changed(
-                                            Values.of(change.before()),
-                                            Values.of(change.after()))));
+                                    StoredValues.changed(
+                                            StoredValues.of(change.before()),
+                                            StoredValues.of(change.after()))));
         }
     }
 }

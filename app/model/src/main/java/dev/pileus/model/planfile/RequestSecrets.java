@@ -1,7 +1,7 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.resource.FieldChange;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.settings.SettingChange;
 import java.util.Collection;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -65,7 +65,8 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task, Expecting {
         return List.of(
                 switch (change) {
                     case ConfigChange.OfMember(var subject, var update, _) ->
-                            StoredObjects.member(subject.name()).isReplacedBy(Values.of(update));
+                            StoredObjects.member(subject.name())
+                                    .isReplacedBy(StoredValues.of(update));
                     case ConfigChange.OfInstance(var subject, var update, _) ->
                             replaced(new EditableInstance(), subject, update);
                     case ConfigChange.OfPool(var subject, var update, _) ->
@@ -77,12 +78,13 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task, Expecting {
                     case ConfigChange.OfProject(var subject, var update, _) ->
                             replaced(ResourceKinds.PROJECT, subject, update);
                     case ConfigChange.OfImage(var subject, var update, _) ->
-                            StoredObjects.image(subject).isReplacedBy(Values.of(update));
+                            StoredObjects.image(subject).isReplacedBy(StoredValues.of(update));
                 });
     }
 
     private static <S extends Subject, U extends Record> Postcondition replaced(
             Editable<S, ?, U> kind, S subject, U update) {
-        return StoredObjects.editable(kind, subject).isReplacedBy(Values.of(kind.toFields(update)));
+        return StoredObjects.editable(kind, subject)
+                .isReplacedBy(StoredValues.of(kind.toFields(update)));
     }
 }

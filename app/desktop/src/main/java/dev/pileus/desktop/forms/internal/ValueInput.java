@@ -1,8 +1,8 @@
 package dev.pileus.desktop.forms.internal;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.forms.FormKey;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.text.Messages;
 import java.util.Objects;
 import java.util.function.Consumer;

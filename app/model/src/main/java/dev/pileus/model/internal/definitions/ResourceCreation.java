@@ -10,7 +10,7 @@ import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.stored.StoredObjects;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -48,7 +48,7 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
                 CollectionKind<S, ?, U> kind) {
             var types = kind.descriptor();
             return StoredObjects.editable(kind, types.subject().cast(subject))
-                    .isCreatedWith(Values.of(kind.toFields(types.writable().cast(content))));
+                    .isCreatedWith(StoredValues.of(kind.toFields(types.writable().cast(content))));
         }
     }
 

@@ -10,7 +10,7 @@ import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.stored.Stored;
-import dev.pileus.model.internal.stored.Values;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -131,10 +131,11 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         var stored =
                 new Stored(
                         Phrase.verbatim(subject.name()),
-                        now -> Optional.of(Values.of(read(now.server()))));
+                        now -> Optional.of(StoredValues.of(read(now.server()))));
         return List.of(
                 stored.has(
-                        Values.changed(
-                                Values.of(before), Values.of(SharedConfig.EMPTY.with(changes)))));
+                        StoredValues.changed(
+                                StoredValues.of(before),
+                                StoredValues.of(SharedConfig.EMPTY.with(changes)))));
     }
 }

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.forms;
 
-import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// An object on a server, about which a plan states postconditions.
 ///
 /// @param name the subject of a sentence
-/// @param reader returns the object's [Values]; empty, or a 404, if it does not exist
+/// @param reader returns the object's [StoredValues]; empty, or a 404, if it does not exist
 public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>>> reader) {
     private static final int MOST_SHOWN = 3;
     private static final Phrase REMEDY = Phrase.of("stored.remedy");
@@ -56,7 +56,8 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
     /// of all others.
     public Postcondition isReplacedBy(Map<String, String> sent) {
         return new WithBaseline(
-                has(sent), before -> has(Values.changed(read(before).orElse(Map.of()), sent)));
+                has(sent),
+                before -> has(StoredValues.changed(read(before).orElse(Map.of()), sent)));
     }
 
     private Optional<Map<String, String>> read(Reading now) {
@@ -74,7 +75,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
         var keys =
                 sent.entrySet().stream()
                         .filter(one ->
-                                !Spelling.isSame(
+                                !StoredSpelling.isSame(
                                         one.getKey(), one.getValue(), value(stored, one.getKey())))
                         .map(Map.Entry::getKey)
                         .sorted()
@@ -83,7 +84,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
             return Finding.holds();
         }
         var text = Phrase.of("stored.differs", name, describe(keys, sent, stored));
-        return keys.stream().allMatch(key -> Spelling.isServersChoice(key, value(sent, key)))
+        return keys.stream().allMatch(key -> StoredSpelling.isServersChoice(key, value(sent, key)))
                 ? Finding.noted(text)
                 : Finding.differs(text, REMEDY);
     }

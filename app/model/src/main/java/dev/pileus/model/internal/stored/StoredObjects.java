@@ -41,7 +41,8 @@ public final class StoredObjects {
                 Phrase.verbatim(subject.name()),
                 now ->
                         Optional.of(
-                                Values.of(kind.fields(kind.get(now.server(), subject).value()))));
+                                StoredValues.of(
+                                        kind.fields(kind.get(now.server(), subject).value()))));
     }
 
     /// Returns an instance with its own settings and its `location`.
@@ -49,8 +50,8 @@ public final class StoredObjects {
         return instance(
                 key,
                 one ->
-                        Values.with(
-                                Values.of(new EditableInstance().fields(one)),
+                        StoredValues.with(
+                                StoredValues.of(new EditableInstance().fields(one)),
                                 "location",
                                 one.location()));
     }
@@ -95,7 +96,7 @@ public final class StoredObjects {
                                 .filter(one -> isSame(wanted, one))
                                 .findFirst()
                                 .map(one ->
-                                        Values.with(
+                                        StoredValues.with(
                                                 one.config(), "content_type", one.contentType())));
     }
 
@@ -111,7 +112,8 @@ public final class StoredObjects {
                 Phrase.verbatim(image.name()),
                 now ->
                         Optional.of(
-                                Values.of(ResourceKinds.IMAGE.read(now.server(), image).value())));
+                                StoredValues.of(
+                                        ResourceKinds.IMAGE.read(now.server(), image).value())));
     }
 
     /// Returns an image alias with the `fingerprint` of its image.
@@ -131,7 +133,10 @@ public final class StoredObjects {
     public static Stored member(String name) {
         return new Stored(
                 Phrase.verbatim(name),
-                now -> Optional.of(Values.of(now.server().members().get(name).value().writable())));
+                now ->
+                        Optional.of(
+                                StoredValues.of(
+                                        now.server().members().get(name).value().writable())));
     }
 
     /// Returns the server's keys as it reports them.

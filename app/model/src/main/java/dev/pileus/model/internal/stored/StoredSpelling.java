@@ -4,8 +4,8 @@ import dev.pileus.base.internal.IpLiterals;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Knows where servers store another value than they were sent. Keys are those of [Values].
-final class Spelling {
+/// Knows where servers store another value than they were sent. Keys are those of [StoredValues].
+final class StoredSpelling {
     /// Matches the keys for which servers replace `auto` with a value.
     private static final Pattern GENERATED =
             Pattern.compile("ipv[46]\\.address|instances\\.vm\\.cpu\\..*\\.flags");
@@ -20,7 +20,7 @@ final class Spelling {
     private static final Pattern BLANK_FIELD = Pattern.compile("\\S+:=\"\\s*\"");
     private static final Pattern SEPARATORS = Pattern.compile("(:=|[=,\"\\s])+");
 
-    private Spelling() {}
+    private StoredSpelling() {}
 
     /// Returns whether a stored value is the one that was sent, in the server's spelling.
     static boolean isSame(String key, String sent, String stored) {

@@ -14,8 +14,8 @@ import java.util.Objects;
 
 /// Flattens objects to texts by key, such as `description`, `limits.cpu` or `devices.eth0.parent`,
 /// so that all are compared alike. Each method returns a new, modifiable map.
-public final class Values {
-    private Values() {}
+public final class StoredValues {
+    private StoredValues() {}
 
     /// Returns the values that differ in `after`, with an empty one for each that it lacks.
     public static Map<String, String> changed(

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Reads trusted certificates and trust tokens for postconditions.
-final class TrustStore {
+final class StoredTrust {
     private static final int FORBIDDEN = 403;
 
-    private TrustStore() {}
+    private StoredTrust() {}
 
     static Stored entry(String fingerprint) {
         return new Stored(
