@@ -4,6 +4,7 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.reopened.Transfers;
 import dev.pileus.model.internal.transfer.CrossClusterPlan;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.planfile.AppliedPlans;
@@ -98,7 +99,7 @@ final class ApplyCommand extends ConsoleCommand {
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
         var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return status(plan.current(), outcome);
+        return status(plan, outcome);
     }
 
     /// Prints a plan, and fails if no consent would let it run.
@@ -115,7 +116,7 @@ final class ApplyCommand extends ConsoleCommand {
 
     /// Returns the exit status of a run. A move that keeps its original has not succeeded.
     static int status(PlannedChange plan, PlannedChange.Outcome outcome) {
-        boolean kept = plan instanceof CrossClusterPlan transfer && transfer.keepsOriginal();
+        boolean kept = Transfers.in(plan).filter(CrossClusterPlan::keepsOriginal).isPresent();
         return outcome.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(outcome);
     }
 

@@ -47,10 +47,7 @@ record BackupExecution(Invocation invocation, BackupRequest request) {
 
     int take(ConnectedCluster cluster, RunRecorder recorder) {
         recorder.confirm(job(cluster).journal());
-        var facts = read(cluster);
-        var plan =
-                Planner.plan(
-                        request, facts.with(request, request.draft(facts).recordedBy(recorder)));
+        var plan = Planner.plan(request, request.recordedBy(recorder, read(cluster)));
         review(plan, cluster);
         var outcome =
                 new TerminalRun(invocation, plan)

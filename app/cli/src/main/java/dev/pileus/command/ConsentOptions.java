@@ -2,8 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.transfer.CrossClusterPlan;
-import dev.pileus.model.planfile.ReopenedPlan;
+import dev.pileus.model.internal.reopened.Transfers;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +41,9 @@ final class ConsentOptions {
     private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
         var all = new ArrayList<ConsentPrompt>();
         var statements = plan.acknowledgement().stream();
-        var own = plan instanceof ReopenedPlan reopened ? reopened.current() : plan;
-        if (own instanceof CrossClusterPlan transfer) {
+        var found = Transfers.in(plan);
+        if (found.isPresent()) {
+            var transfer = found.get();
             // The other cluster may be marked as production too, which --acknowledge must not
             // confirm.
             transfer.production()

@@ -26,6 +26,11 @@ public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
         return Footprint.NONE;
     }
 
+    /// Returns the facts for a run whose recording has begun.
+    public Facts recordedBy(RunRecorder begun, Facts read) {
+        return read.with(this, draft(read).recordedBy(begun));
+    }
+
     @Override
     public RecordedBackupPlan read(Sources sources, ClusterImage image) {
         var job = BackupJob.of(sources);

@@ -31,7 +31,7 @@ public record RecordedBackupPlan(
         Supplier<RunRecorder> recording)
         implements PlannedChange, Identifying {
     /// Returns this plan for a run whose recording has begun.
-    public RecordedBackupPlan recordedBy(RunRecorder begun) {
+    RecordedBackupPlan recordedBy(RunRecorder begun) {
         return new RecordedBackupPlan(backup, retention, forecast, () -> begun);
     }
 

@@ -1,0 +1,17 @@
+package dev.pileus.model.internal.reopened;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.transfer.CrossClusterPlan;
+import dev.pileus.model.planfile.ReopenedPlan;
+import java.util.Optional;
+
+/// Finds the transfer in a plan, for its questions and its exit status.
+public final class Transfers {
+    private Transfers() {}
+
+    /// Returns the transfer that a plan, or the plan of a file, makes; empty for any other.
+    public static Optional<CrossClusterPlan> in(PlannedChange plan) {
+        var own = plan instanceof ReopenedPlan reopened ? reopened.current() : plan;
+        return own instanceof CrossClusterPlan transfer ? Optional.of(transfer) : Optional.empty();
+    }
+}
