@@ -7,7 +7,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.RunRecorder;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Tone;
@@ -41,7 +41,7 @@ record BackupExecution(Invocation invocation, BackupRequest request) {
     }
 
     /// Reads no cluster state, which a backup does not use, and which a dead member would delay.
-    private Facts read(ConnectedCluster cluster) {
+    private PlanFacts read(ConnectedCluster cluster) {
         return Planner.read(request, cluster.sources(invocation), ClusterImage.nothing());
     }
 

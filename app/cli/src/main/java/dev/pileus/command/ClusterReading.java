@@ -3,9 +3,9 @@ package dev.pileus.command;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.backup.job.BackupStatus;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
@@ -51,7 +51,7 @@ final class ClusterReading {
     }
 
     /// Reads the whole cluster, and what a request needs besides.
-    static Facts facts(Request request, ConnectedCluster cluster, Invocation invocation)
+    static PlanFacts facts(PlanRequest request, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException {
         return Planner.read(request, cluster.sources(invocation), fresh(cluster, invocation));
     }

@@ -3,8 +3,8 @@ package dev.pileus.command;
 import dev.pileus.api.Project;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.transfer.OtherCluster;
 import dev.pileus.model.internal.transfer.TransferOptions;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
@@ -135,7 +135,8 @@ final class CopyCommand extends ConsoleCommand {
         }
     }
 
-    private Request request(ConnectedCluster cluster, ClusterImage image, Invocation invocation) {
+    private PlanRequest request(
+            ConnectedCluster cluster, ClusterImage image, Invocation invocation) {
         ClusterReading.require(image, Part.INSTANCES);
         var key = new InstanceKey(project, volume ? instance.replaceFirst(".*/", "") : instance);
         if (!volume && image.instance(key).isEmpty()) {

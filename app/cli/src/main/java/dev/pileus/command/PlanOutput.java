@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFileException;
@@ -28,7 +28,8 @@ final class PlanOutput {
     }
 
     /// Prints a request's plan, and saves it if the option is given. Returns the exit status.
-    int save(Request request, Facts facts, ConnectedCluster cluster, Invocation invocation) {
+    int save(
+            PlanRequest request, PlanFacts facts, ConnectedCluster cluster, Invocation invocation) {
         var image = facts.image();
         var plan = Planner.plan(request, facts);
         boolean piped = output != null && output.toString().equals("-");

@@ -5,7 +5,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
@@ -55,8 +55,9 @@ final class TerminalRun implements PlannedChange.Progress {
         if (outcome.isDone()) {
             return 0;
         }
-        return Report.in(outcome.remarks())
-                .map(report -> report.verdict() == Report.Verdict.DIFFERS ? DIFFERS : NOT_CONFIRMED)
+        return ResultReport.in(outcome.remarks())
+                .map(report ->
+                        report.verdict() == ResultReport.Verdict.DIFFERS ? DIFFERS : NOT_CONFIRMED)
                 .orElse(CommandFailure.FAILED);
     }
 

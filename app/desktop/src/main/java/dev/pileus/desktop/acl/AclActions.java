@@ -7,7 +7,7 @@ import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.store.Entity;
@@ -112,7 +112,9 @@ public final class AclActions {
     }
 
     private void ask(
-            NetworkAcl.Id id, NetworkAcl.Update present, Function<NetworkAcl, Request> request) {
+            NetworkAcl.Id id,
+            NetworkAcl.Update present,
+            Function<NetworkAcl, PlanRequest> request) {
         context.<NetworkAcl>ask(
                 done -> new AclWorkflow(context.tasks(), present.named(id), context.image(), done),
                 (acl, again) ->

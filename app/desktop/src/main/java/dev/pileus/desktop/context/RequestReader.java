@@ -1,8 +1,8 @@
 package dev.pileus.desktop.context;
 
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.store.ClusterImage;
 import java.util.function.Function;
@@ -10,13 +10,13 @@ import java.util.function.Function;
 /// Reads the needs of a request while its wizard is still open, so that a failure shows there.
 /// Create it on the FX thread; [#apply] blocks.
 public record RequestReader(Sources sources, ClusterImage image)
-        implements Function<Request, Proposal> {
+        implements Function<PlanRequest, Proposal> {
     public static RequestReader of(ClusterContext context) {
         return new RequestReader(context.plans().sources(), context.image());
     }
 
     @Override
-    public Proposal apply(Request request) {
+    public Proposal apply(PlanRequest request) {
         return Proposal.of(request).with(Planner.read(request, sources, image));
     }
 }

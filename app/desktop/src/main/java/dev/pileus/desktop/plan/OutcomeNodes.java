@@ -2,7 +2,7 @@ package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -25,7 +25,7 @@ final class OutcomeNodes {
 
     static List<Node> of(Outcome outcome, Messages messages) {
         var remarks = outcome.remarks();
-        var report = Report.in(remarks);
+        var report = ResultReport.in(remarks);
         var boxed = remarks;
         var marked = new ArrayList<Remark>();
         if (report.isPresent() && outcome.isDone()) {

@@ -3,10 +3,10 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.planning.Sequel;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.InstanceRequest;
@@ -41,7 +41,7 @@ record PlanOption(
         Optional<Source> source,
         Predicate<ClusterImage> scripted) {
     /// The request and the facts from which a plan is computed.
-    record Source(Request request, Facts facts) {
+    record Source(PlanRequest request, PlanFacts facts) {
         private Footprint footprint() {
             return request.touches(facts);
         }
@@ -88,7 +88,7 @@ record PlanOption(
 
     /// Returns what plans a request for the latest cluster state.
     static Supplier<Supplier<? extends PlannedChange>> planner(
-            Request request, Facts facts, Supplier<ClusterImage> cluster) {
+            PlanRequest request, PlanFacts facts, Supplier<ClusterImage> cluster) {
         return () -> {
             var now = facts.at(cluster.get());
             return () -> Planner.plan(request, now);
@@ -120,7 +120,7 @@ record PlanOption(
     }
 
     private PlanOption of(Sequel sequel, Supplier<ClusterImage> cluster) {
-        var facts = Facts.of(cluster.get(), "");
+        var facts = PlanFacts.of(cluster.get(), "");
         return new PlanOption(
                 Phrase.verbatim(""),
                 planner(sequel, facts, cluster),

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.model.internal.planning.Facts;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Remark;
 import java.util.function.Consumer;
 
@@ -12,5 +12,5 @@ public interface PlanSaver {
     ///
     /// @param result receives where the plan is, or why it was not saved; nothing if the user
     ///   cancels
-    void save(Request request, Facts facts, Consumer<Remark> result);
+    void save(PlanRequest request, PlanFacts facts, Consumer<Remark> result);
 }

@@ -12,7 +12,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
@@ -89,7 +89,7 @@ public final class PlanService {
         return sources;
     }
 
-    public void propose(Request request) {
+    public void propose(PlanRequest request) {
         propose(Proposal.of(request));
     }
 
@@ -164,7 +164,7 @@ public final class PlanService {
         return saver;
     }
 
-    private void propose(Request request, List<PlanOption> options) {
+    private void propose(PlanRequest request, List<PlanOption> options) {
         propose(
                 request.plansRemainder()
                         ? new PlanJob(request.subject(), options, false)
@@ -186,7 +186,7 @@ public final class PlanService {
         }
     }
 
-    public void run(Request request) {
+    public void run(PlanRequest request) {
         run(Proposal.of(request));
     }
 
@@ -232,7 +232,7 @@ public final class PlanService {
 
     /// Returns the cluster state to plan a request with. Only for a move does it include the
     /// instances' disk usage, which changes every few seconds.
-    private ClusterImage imageFor(Request request) {
+    private ClusterImage imageFor(PlanRequest request) {
         return Requests.plannable(request) instanceof InstanceRequest.Move
                 ? cluster.states().image().getValue()
                 : cluster.image().get();

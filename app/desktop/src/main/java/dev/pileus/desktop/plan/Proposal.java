@@ -3,10 +3,10 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.Plannable;
@@ -42,7 +42,7 @@ public final class Proposal {
     }
 
     /// One way to make a change, such as an evacuation mode.
-    public record Variant(Phrase title, Request request) {
+    public record Variant(Phrase title, PlanRequest request) {
         public Variant(Phrase title, Plannable request) {
             this(title, Requests.of(request));
         }
@@ -52,7 +52,7 @@ public final class Proposal {
         return of(Requests.of(request));
     }
 
-    public static Proposal of(Request request) {
+    public static Proposal of(PlanRequest request) {
         return of(List.of(new Variant(Phrase.verbatim(""), request)));
     }
 
@@ -64,7 +64,7 @@ public final class Proposal {
     }
 
     /// Returns a copy with the facts that a form has read already.
-    public Proposal with(Facts read) {
+    public Proposal with(PlanFacts read) {
         var all = new HashMap<>(known);
         all.putAll(read.values());
         return new Proposal(variants, Map.copyOf(all), next, retry);
@@ -78,7 +78,7 @@ public final class Proposal {
 
     /// Returns a copy with the values of the remaining needs; blocks.
     Proposal read(Sources sources, ClusterImage image) {
-        var facts = new Facts(image, sources.remote(), known);
+        var facts = new PlanFacts(image, sources.remote(), known);
         for (var variant : variants) {
             facts = Planner.read(variant.request(), sources, facts);
         }
@@ -124,7 +124,7 @@ public final class Proposal {
 
     /// Returns the default change request: the first of the alternatives, such as evacuation modes,
     /// that the user can choose from.
-    Request request() {
+    PlanRequest request() {
         return variants.getFirst().request();
     }
 
@@ -134,8 +134,8 @@ public final class Proposal {
     /// @param image returns the latest cluster state for a request
     /// @param reopened receives the failure once the form is open again
     List<PlanOption> options(
-            String remote, Function<Request, ClusterImage> image, Consumer<Remark> reopened) {
-        var facts = new Facts(image.apply(request()), remote, known);
+            String remote, Function<PlanRequest, ClusterImage> image, Consumer<Remark> reopened) {
+        var facts = new PlanFacts(image.apply(request()), remote, known);
         Optional<BiConsumer<PlannedChange, Set<Object>>> again =
                 retry.map(work -> (_, _) -> work.run());
         return variants.stream()

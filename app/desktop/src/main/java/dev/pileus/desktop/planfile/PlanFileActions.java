@@ -5,8 +5,8 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.planning.Facts;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.AppliedPlans;
@@ -74,7 +74,7 @@ public final class PlanFileActions {
 
     /// Saves a request's plan to a file. Computes the plan before asking for the file name, since
     /// the cluster may change meanwhile.
-    private void save(Request request, Facts facts, Consumer<Remark> result) {
+    private void save(PlanRequest request, PlanFacts facts, Consumer<Remark> result) {
         var image = context.image();
         var name = context.clusterName();
         var messages = messages();

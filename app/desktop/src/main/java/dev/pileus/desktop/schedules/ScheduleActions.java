@@ -4,7 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.schedules.SnapshotSettings;
@@ -40,7 +40,7 @@ public record ScheduleActions(
                                                         edit(
                                                                 (Entity.Instance) entity,
                                                                 settings,
-                                                                Facts.of(context.image(), ""))))
+                                                                PlanFacts.of(context.image(), ""))))
                         .unless(entity ->
                                 settings(entity, context.image()).isPresent()
                                         ? Optional.empty()
@@ -72,7 +72,7 @@ public record ScheduleActions(
                                 Contexts.listed(context.image(), subject.pool(), List.of(volume))));
     }
 
-    private void edit(Entity subject, SnapshotSettings present, Facts known) {
+    private void edit(Entity subject, SnapshotSettings present, PlanFacts known) {
         context.<ScheduleRequest>ask(
                 done -> new ScheduleWorkflow(subject, present, context.tasks(), done),
                 (request, edit) ->

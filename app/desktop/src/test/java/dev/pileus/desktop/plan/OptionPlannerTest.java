@@ -6,7 +6,7 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
@@ -102,6 +102,6 @@ class OptionPlannerTest {
                         },
                 Optional.empty(),
                 _ -> Optional.empty(),
-                Optional.of(new PlanOption.Source(Requests.of(request), Facts.of(IMAGE, ""))));
+                Optional.of(new PlanOption.Source(Requests.of(request), PlanFacts.of(IMAGE, ""))));
     }
 }

@@ -9,8 +9,8 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.expected.Recheck;
-import dev.pileus.model.internal.readback.Finding;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -60,13 +60,15 @@ class ResultDialogIT {
         var messages = new Messages(language, Desktop.CLOCK);
         var stopped = Phrase.of("readback.leftStopped", "queue");
         var report =
-                new Report(
+                new ResultReport(
                         List.of(
-                                Finding.holds(Phrase.of("readback.expect.votes", 3)),
-                                Finding.holds(Phrase.of("readback.expect.runsOn", "db-1", "node2")),
-                                Finding.noted(
+                                ResultFinding.holds(Phrase.of("readback.expect.votes", 3)),
+                                ResultFinding.holds(
+                                        Phrase.of("readback.expect.runsOn", "db-1", "node2")),
+                                ResultFinding.noted(
                                         Phrase.of("readback.elsewhere", "web-1", "node1", "node2")),
-                                Finding.differs(stopped, Phrase.of("readback.leftStopped.remedy"))),
+                                ResultFinding.differs(
+                                        stopped, Phrase.of("readback.leftStopped.remedy"))),
                         List.of(),
                         List.of(
                                 new Remark(

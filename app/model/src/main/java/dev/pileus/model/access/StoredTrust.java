@@ -1,8 +1,8 @@
 package dev.pileus.model.access;
 
 import dev.pileus.client.Failure;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class StoredTrust {
         return Stored.ifUnread(
                 stated,
                 failure ->
-                        Optional.of(Finding.holds(Phrase.of("stored.refused")))
+                        Optional.of(ResultFinding.holds(Phrase.of("stored.refused")))
                                 .filter(_ ->
                                         failure.failure() instanceof Failure.NotTrusted
                                                 || failure.isRefusal(FORBIDDEN)));

@@ -3,8 +3,8 @@ package dev.pileus.model.certificates;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -126,16 +126,16 @@ public record CertificateChange(
             ReadBack.current().found(finding(presented));
         }
 
-        private static Finding finding(Map<String, Presented> presented) {
+        private static ResultFinding finding(Map<String, Presented> presented) {
             if (presented.containsValue(Presented.OLD)) {
-                return Finding.differs(
+                return ResultFinding.differs(
                         Phrase.of("certificate.partly"), Phrase.of("certificate.partly.detail"));
             }
             return presented.containsValue(Presented.UNKNOWN)
-                    ? Finding.notConfirmed(
+                    ? ResultFinding.notConfirmed(
                             Phrase.of("certificate.plan.unseen"),
                             Phrase.of("stored.presented.check"))
-                    : Finding.holds(Phrase.of("stored.presented"));
+                    : ResultFinding.holds(Phrase.of("stored.presented"));
         }
     }
 }

@@ -3,9 +3,9 @@ package dev.pileus.model.change;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.readback.Finding;
-import dev.pileus.model.internal.readback.Finding.Kind;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultFinding.Kind;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -22,14 +22,14 @@ final class PlanEvents {
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
                             .withDetail(outcome.remarks().getFirst().sentences()));
         }
-        return Report.in(outcome.remarks())
+        return ResultReport.in(outcome.remarks())
                 .map(report -> of(plan, report))
                 .or(() ->
                         outcome.isDone() ? Optional.empty() : Optional.of(failure(plan, outcome)));
     }
 
     /// Stores why a result is not confirmed as the event's error, since it can quote a server.
-    private static WorkEvent of(PlannedChange plan, Report report) {
+    private static WorkEvent of(PlannedChange plan, ResultReport report) {
         var event =
                 switch (report.verdict()) {
                     case AS_PLANNED ->
@@ -48,7 +48,7 @@ final class PlanEvents {
                         .filter(one -> one.kind() != Kind.HOLDS)
                         .map(one ->
                                 one.kind() == Kind.DIFFERS ? one.remark().sentences() : one.text());
-        var reasons = report.of(Kind.NOT_CONFIRMED).stream().map(Finding::detail).distinct();
+        var reasons = report.of(Kind.NOT_CONFIRMED).stream().map(ResultFinding::detail).distinct();
         return event.withDetail(new Phrase.Joined(" ", found.toList()))
                 .withError(new Phrase.Joined(" ", reasons.toList()));
     }

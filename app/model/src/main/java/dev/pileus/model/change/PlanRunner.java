@@ -6,9 +6,9 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -190,7 +190,7 @@ public final class PlanRunner {
         if (!own.isDone()) {
             var differences =
                     readBack.differences().stream()
-                            .map(Finding::remark)
+                            .map(ResultFinding::remark)
                             .filter(remark -> !own.remarks().contains(remark));
             return new Outcome(
                     false,

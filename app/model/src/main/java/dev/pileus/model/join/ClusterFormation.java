@@ -8,9 +8,9 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -137,8 +137,8 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
             presented.accept(formed.certificate());
             readBack.found(
                     formed.serverClustered()
-                            ? Finding.holds(Phrase.of("stored.clustered"))
-                            : Finding.differs(
+                            ? ResultFinding.holds(Phrase.of("stored.clustered"))
+                            : ResultFinding.differs(
                                     Phrase.of("stored.standalone"), Phrase.of("stored.remedy")));
         }
     }

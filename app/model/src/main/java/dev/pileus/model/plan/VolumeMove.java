@@ -4,7 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Server;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.state.Availability;
-import dev.pileus.model.internal.state.MemberSettings;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -78,8 +78,8 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
     /// A listing names the daemon as a user by the settings of the member that answers, not by
     /// those of the member that has the volume.
     private static boolean isUsed(ClusterImage image, String pool, StorageVolume volume) {
-        boolean known = MemberSettings.of(image, volume.location()).isPresent();
-        return MemberSettings.keyNaming(image, pool, volume).isPresent()
+        boolean known = MemberConfigs.of(image, volume.location()).isPresent();
+        return MemberConfigs.keyNaming(image, pool, volume).isPresent()
                 || volume.usedBy().stream().anyMatch(user -> !known || !user.equals("/1.0"));
     }
 

@@ -1,7 +1,7 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.yaml.YamlNode;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.wiring.RequestKinds;
@@ -76,7 +76,7 @@ final class RequestMapping {
                 yield map;
             }
             case Enum<?> constant -> name(constant);
-            case Requests.View(var request) -> write(request, Request.class);
+            case Requests.View(var request) -> write(request, PlanRequest.class);
             case Record part when isOpen(raw) -> {
                 var kind = kinds().filter(one -> typeOf(one, raw).isInstance(part)).findFirst();
                 yield Collections.singletonMap(
@@ -130,7 +130,7 @@ final class RequestMapping {
             return read(node.get(id), typeOf(named(id, kinds(), ResourceKind.Descriptor::id), raw));
         }
         if (raw == Requests.View.class) {
-            return new Requests.View((Request) read(node, Request.class));
+            return new Requests.View((PlanRequest) read(node, PlanRequest.class));
         }
         if (hasCases(raw)) {
             var name = String.join(", ", node.entries().keySet());
@@ -206,12 +206,12 @@ final class RequestMapping {
     }
 
     private static boolean hasCases(Class<?> type) {
-        return type.isSealed() || type == Request.class;
+        return type.isSealed() || type == PlanRequest.class;
     }
 
     /// Returns the records that a sealed type permits, directly or not, or the registered requests.
     static Stream<Class<?>> cases(Class<?> type) {
-        if (type == Request.class) {
+        if (type == PlanRequest.class) {
             return RequestKinds.ALL.stream().flatMap(RequestMapping::cases);
         }
         return type.isSealed()
@@ -221,7 +221,7 @@ final class RequestMapping {
 
     static String nameOf(Plannable request) {
         Object named = request instanceof Requests.View(var inner) ? inner : request;
-        return typeName(Request.class, named.getClass());
+        return typeName(PlanRequest.class, named.getClass());
     }
 
     /// Returns a type's name in plan files: `member.evacuate` for `MemberRequest.Evacuate`, and

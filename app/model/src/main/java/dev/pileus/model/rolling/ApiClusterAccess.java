@@ -26,7 +26,7 @@ import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
@@ -288,7 +288,7 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Future<Report> readAgain(Report report) {
+    public Future<ResultReport> readAgain(ResultReport report) {
         return inBackground(
                 "read-back",
                 () -> {

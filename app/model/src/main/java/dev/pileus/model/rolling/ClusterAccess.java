@@ -4,7 +4,7 @@ import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.RunProgress;
@@ -88,7 +88,7 @@ interface ClusterAccess {
     Future<Outcome> start(MaintenancePlan plan, boolean production);
 
     /// Starts to read the results of an evacuation or a restore again.
-    Future<Report> readAgain(Report report);
+    Future<ResultReport> readAgain(ResultReport report);
 
     /// Starts to repeat an instance's readiness command. Cancelling ends it.
     Future<InstanceCommand.Result> awaitReady(

@@ -4,7 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -75,7 +75,7 @@ final class MaintenanceSteps implements AutoCloseable {
                     Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
         }
         var outcome = operation.resultNow();
-        var report = Report.in(outcome.remarks());
+        var report = ResultReport.in(outcome.remarks());
         if (report.isPresent()) {
             if (!results.passes(step, member, report.get())) {
                 return false;

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.readback.Finding;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
 /// could not confirm the result. Resuming reads the result again.
 final class ResultGate implements AutoCloseable {
     private final RunContext context;
-    private Optional<Future<Report>> reread = Optional.empty();
+    private Optional<Future<ResultReport>> reread = Optional.empty();
 
     /// Whether the latest report has paused the run, so that the next call follows a resume.
     private boolean shown;
@@ -25,7 +25,7 @@ final class ResultGate implements AutoCloseable {
     }
 
     /// Returns whether the run may go on after a completed step; if not, makes it wait or pause.
-    boolean passes(Step step, MemberRun member, Report first) {
+    boolean passes(Step step, MemberRun member, ResultReport first) {
         if (isSaved("accepted", step, member)) {
             return true;
         }
@@ -43,11 +43,11 @@ final class ResultGate implements AutoCloseable {
         }
         shown = true;
         context.journal().save(draft -> draft.accept(Set.of(key("differed", step, member))));
-        return pause(step, member, latest.problems().stream().map(Finding::remark).toList());
+        return pause(step, member, latest.problems().stream().map(ResultFinding::remark).toList());
     }
 
     /// Returns the report of the last completed reading.
-    Report latest(Report first) {
+    ResultReport latest(ResultReport first) {
         return reread.filter(one -> one.state() == Future.State.SUCCESS)
                 .map(Future::resultNow)
                 .orElse(first);

@@ -7,9 +7,9 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -105,7 +105,7 @@ record SettingsWrite(String member, List<SettingChange> changes)
                                                         now.server(), read(now), sent)))
                         .has(sent);
         var cutOff =
-                Finding.notConfirmed(
+                ResultFinding.notConfirmed(
                         Phrase.of("readback.unread", saved.expected()), Phrase.of("stored.cutOff"));
         // A server answers a client that it no longer trusts without any keys.
         var trusted =

@@ -2,7 +2,7 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.state.MemberSettings;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.store.MemberImage.LoadSample;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class MemberObservations {
         update(
                 name,
                 page -> {
-                    page.settings = MemberSettings.own(config);
+                    page.settings = MemberConfigs.own(config);
                     page.configured = at;
                 });
     }
@@ -77,7 +77,7 @@ final class MemberObservations {
         var all = new HashMap<String, Map<String, String>>();
         pages.forEach((name, page) -> all.put(name, page.settings));
         if (!all.values().stream().allMatch(Map::isEmpty)) {
-            draft.observe(new MemberSettings(all));
+            draft.observe(new MemberConfigs(all));
         }
     }
 

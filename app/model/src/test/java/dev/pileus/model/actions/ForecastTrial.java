@@ -12,7 +12,7 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.forecast.start.StartRisk;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
@@ -187,7 +187,7 @@ final class ForecastTrial implements AutoCloseable {
         var ending = PlanEnding.of(server, plan);
         ending.verdict().ifPresent(verdict -> tally.note(verdict.name()));
         expect(
-                !ending.verdict().equals(Optional.of(Report.Verdict.DIFFERS)),
+                !ending.verdict().equals(Optional.of(ResultReport.Verdict.DIFFERS)),
                 "false differs: " + ending.text());
         mismatches.addAll(
                 forwards.mismatches(

@@ -7,7 +7,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
@@ -15,16 +15,16 @@ import java.util.Optional;
 ///
 /// @param completed whether the server has carried out all steps, whatever the read-back says
 /// @param verdict that of the read-back; empty if a step has failed
-record PlanEnding(boolean completed, Optional<Report.Verdict> verdict, String text) {
+record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdict, String text) {
     static PlanEnding of(ServerApi server, PlannedChange plan) {
         try {
             var runner = new PlanRunner(server, () -> ConnectionMark.NONE);
             var outcome = runner.run(plan, Consent.to(plan), new Unobserved());
-            var report = Report.in(outcome.remarks());
+            var report = ResultReport.in(outcome.remarks());
             return new PlanEnding(
                     outcome.isDone() || report.isPresent(),
-                    report.map(Report::verdict),
-                    report.map(Report::problems)
+                    report.map(ResultReport::verdict),
+                    report.map(ResultReport::problems)
                             .map(Object::toString)
                             .orElse(outcome.remarks().toString()));
         } catch (ClientException failed) {

@@ -12,12 +12,12 @@ import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.FakeTimer;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.Reading;
-import dev.pileus.model.internal.readback.Report;
-import dev.pileus.model.internal.readback.Report.Verdict;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 class ReadBackTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private static final Phrase NOTHING = Phrase.verbatim("");
-    private static final Finding STOPPED =
-            Finding.differs(Phrase.verbatim("web is stopped."), Phrase.verbatim("Start it."));
+    private static final ResultFinding STOPPED =
+            ResultFinding.differs(Phrase.verbatim("web is stopped."), Phrase.verbatim("Start it."));
 
     private final ServerClient server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")));
     private final PlanRunner runner = new PlanRunner(server, () -> ConnectionMark.NONE);
@@ -55,7 +55,7 @@ class ReadBackTest {
 
     @Test
     void aResultThatHoldsIsDoneAndSaysSo() {
-        var outcome = run(plan(_ -> Finding.holds()));
+        var outcome = run(plan(_ -> ResultFinding.holds()));
 
         assertThat(outcome.isDone()).isTrue();
         assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
@@ -64,7 +64,7 @@ class ReadBackTest {
 
     @Test
     void aHarmlessDifferenceIsOnlyNoted() {
-        var outcome = run(plan(_ -> Finding.noted(Phrase.verbatim("web is on m3."))));
+        var outcome = run(plan(_ -> ResultFinding.noted(Phrase.verbatim("web is on m3."))));
 
         assertThat(outcome.isDone()).isTrue();
         assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
@@ -90,7 +90,7 @@ class ReadBackTest {
                         plan(now ->
                                 now.sinceChange().toSeconds() < 2
                                         ? STOPPED.soFar()
-                                        : Finding.holds()));
+                                        : ResultFinding.holds()));
 
         assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
         assertThat(timer.now()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(2400));
@@ -117,7 +117,7 @@ class ReadBackTest {
                         plan(now ->
                                 now.server().members().list().isEmpty()
                                         ? STOPPED
-                                        : Finding.holds()));
+                                        : ResultFinding.holds()));
 
         assertThat(outcome.isDone()).isFalse();
         assertThat(verdict(outcome)).isEqualTo(Verdict.NOT_CONFIRMED);
@@ -138,12 +138,12 @@ class ReadBackTest {
                         var baseline = Phrase.verbatim("sent " + sent.get());
                         return new Check(_ ->
                                 answers.getAndIncrement() == 0
-                                        ? Finding.notConfirmed(baseline, NOTHING)
-                                        : Finding.holds(baseline));
+                                        ? ResultFinding.notConfirmed(baseline, NOTHING)
+                                        : ResultFinding.holds(baseline));
                     }
 
                     @Override
-                    public Finding check(Reading now) {
+                    public ResultFinding check(Reading now) {
                         return STOPPED;
                     }
                 };
@@ -169,7 +169,7 @@ class ReadBackTest {
     @Test
     void aRecheckSendsNothingAndKeepsTheUndo() {
         var reads = new AtomicInteger();
-        var plan = plan(_ -> reads.getAndIncrement() == 0 ? STOPPED : Finding.holds());
+        var plan = plan(_ -> reads.getAndIncrement() == 0 ? STOPPED : ResultFinding.holds());
         var first = run(plan);
 
         var second = run(new Recheck(plan, first));
@@ -182,10 +182,11 @@ class ReadBackTest {
 
     @Test
     void theHistoryTellsTheThreeOutcomesApart() {
-        var unread = Finding.notConfirmed(Phrase.verbatim("Unknown."), Phrase.verbatim("words"));
+        var unread =
+                ResultFinding.notConfirmed(Phrase.verbatim("Unknown."), Phrase.verbatim("words"));
 
         var events =
-                Stream.of(Finding.holds(), STOPPED, unread)
+                Stream.of(ResultFinding.holds(), STOPPED, unread)
                         .map(finding -> plan(_ -> finding))
                         .map(plan -> PlanEvents.of(plan, run(plan)).orElseThrow())
                         .map(event ->
@@ -207,7 +208,9 @@ class ReadBackTest {
         var reads = new AtomicInteger();
         var check =
                 new Check(now ->
-                        now.shared(_ -> reads.incrementAndGet()) == 1 ? Finding.holds() : STOPPED);
+                        now.shared(_ -> reads.incrementAndGet()) == 1
+                                ? ResultFinding.holds()
+                                : STOPPED);
         var steps =
                 IntStream.range(0, 100)
                         .mapToObj(index -> step("s" + index, new Send(sent, List.of(check))))
@@ -222,7 +225,7 @@ class ReadBackTest {
         var checks =
                 List.<Postcondition>of(
                         new Check(_ -> STOPPED),
-                        new Check(_ -> Finding.differs(NOTHING, NOTHING).soFar()));
+                        new Check(_ -> ResultFinding.differs(NOTHING, NOTHING).soFar()));
         StepPlan.Task failing =
                 _ -> {
                     throw new StepPlan.FailedException(Phrase.verbatim("Failed."), NOTHING);
@@ -232,7 +235,7 @@ class ReadBackTest {
                 run(new Sample(List.of(step("a", new Send(sent, checks)), step("b", failing))));
 
         assertThat(texts(outcome)).containsExactly("Failed.", "web is stopped. Start it.");
-        assertThat(Report.in(outcome.remarks())).isEmpty();
+        assertThat(ResultReport.in(outcome.remarks())).isEmpty();
         assertThat(timer.now()).isZero();
     }
 
@@ -249,14 +252,14 @@ class ReadBackTest {
     }
 
     private static Verdict verdict(Outcome outcome) {
-        return Report.in(outcome.remarks()).orElseThrow().verdict();
+        return ResultReport.in(outcome.remarks()).orElseThrow().verdict();
     }
 
     private static List<String> texts(Outcome outcome) {
         return outcome.remarks().stream().map(one -> ENGLISH.text(one.sentences())).toList();
     }
 
-    private Sample plan(Function<Reading, Finding> check) {
+    private Sample plan(Function<Reading, ResultFinding> check) {
         return new Sample(List.of(step("a", new Send(sent, List.of(new Check(check))))));
     }
 
@@ -264,14 +267,14 @@ class ReadBackTest {
         return new StepPlan.Step(name, NOTHING, NOTHING, "", task);
     }
 
-    private record Check(Function<Reading, Finding> finding) implements Postcondition {
+    private record Check(Function<Reading, ResultFinding> finding) implements Postcondition {
         @Override
         public Phrase expected() {
             return Phrase.verbatim("web runs.");
         }
 
         @Override
-        public Finding check(Reading now) {
+        public ResultFinding check(Reading now) {
             return finding.apply(now);
         }
     }

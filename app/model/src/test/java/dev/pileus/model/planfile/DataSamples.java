@@ -25,7 +25,7 @@ import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.transfer.OtherCluster;
@@ -179,7 +179,8 @@ final class DataSamples {
         var deleted =
                 new RetentionDecision(BackupFolder.readOne(backup), List.of(), List.of(), false);
         var facts =
-                Facts.of(source(), "").with(request, new PrunePlan(retention, List.of(deleted)));
+                PlanFacts.of(source(), "")
+                        .with(request, new PrunePlan(retention, List.of(deleted)));
         return new Sample("prune", request, facts, Set.of(), false);
     }
 

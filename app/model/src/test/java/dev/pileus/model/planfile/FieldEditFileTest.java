@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.internal.forms.FieldEdit;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
 import dev.pileus.model.store.Entity;
@@ -25,8 +25,9 @@ class FieldEditFileTest {
     void survivesAFile() {
         var edit = edit(Field.ofMember("m1", "parent"), "eth0", "eth1");
         var text =
-                YamlWriter.write(Objects.requireNonNull(RequestMapping.write(edit, Request.class)));
-        assertThat(RequestMapping.read(YamlReader.read(text), Request.class)).isEqualTo(edit);
+                YamlWriter.write(
+                        Objects.requireNonNull(RequestMapping.write(edit, PlanRequest.class)));
+        assertThat(RequestMapping.read(YamlReader.read(text), PlanRequest.class)).isEqualTo(edit);
         assertThat(RequestSecrets.find(edit)).isEmpty();
     }
 

@@ -2,7 +2,7 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,10 +28,10 @@ class ReleasedNamesTest {
 
     private static Set<String> names() {
         var names = new TreeSet<String>();
-        RequestMapping.cases(Request.class)
+        RequestMapping.cases(PlanRequest.class)
                 .forEach(type ->
                         RequestMappingTest.collect(
-                                RequestMapping.typeName(Request.class, type), type, names));
+                                RequestMapping.typeName(PlanRequest.class, type), type, names));
         for (var kind : ResourceKinds.COLLECTIONS) {
             var descriptor = kind.descriptor();
             RequestMappingTest.collect(descriptor.id() + " subject", descriptor.subject(), names);

@@ -3,8 +3,8 @@ package dev.pileus.model.planfile;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
-import dev.pileus.model.internal.planning.Facts;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.ClusterRequest;
@@ -47,8 +47,8 @@ final class RequestSamples {
     /// @param needsRight whether an identity without permissions is refused
     record Sample(
             String name,
-            Request request,
-            Facts facts,
+            PlanRequest request,
+            PlanFacts facts,
             Set<String> heldMembers,
             boolean needsRight) {}
 

@@ -16,9 +16,9 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.internal.forecast.MarkedImages;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.planning.RefusedPlan;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.planning.Sequel;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.state.IdentityView;
@@ -62,14 +62,14 @@ class RequestWalkTest {
     @Test
     void everyRequestIsRegisteredAndHasASample() throws Exception {
         var kinds =
-                Stream.of(ChangeRequest.class, Request.class)
+                Stream.of(ChangeRequest.class, PlanRequest.class)
                         .flatMap(RequestMapping::cases)
                         .map(Class::getName)
                         .toList();
         var written =
                 classes().stream()
                         .filter(one ->
-                                Request.class.isAssignableFrom(one)
+                                PlanRequest.class.isAssignableFrom(one)
                                         || Plannable.class.isAssignableFrom(one))
                         .filter(one -> !one.isInterface() && one != Sequel.class)
                         .map(Class::getName)
@@ -182,7 +182,12 @@ class RequestWalkTest {
     /// Returns all classes of the model.
     private static List<Class<?>> classes() throws Exception {
         var root =
-                Path.of(Request.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+                Path.of(
+                        PlanRequest.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI());
         var classes = new ArrayList<Class<?>>();
         try (var files = Files.find(root, 20, (file, _) -> file.toString().endsWith(".class"))) {
             for (var file : files.toList()) {
@@ -192,7 +197,7 @@ class RequestWalkTest {
                                 .replaceAll("\\.class$", "")
                                 .replace(File.separatorChar, '.');
                 if (!name.endsWith("-info")) {
-                    classes.add(Class.forName(name, false, Request.class.getClassLoader()));
+                    classes.add(Class.forName(name, false, PlanRequest.class.getClassLoader()));
                 }
             }
         }
@@ -203,7 +208,7 @@ class RequestWalkTest {
         return DynamicTest.stream(samples.stream(), Sample::name, check);
     }
 
-    private static Class<?> kind(Request request) {
+    private static Class<?> kind(PlanRequest request) {
         var released = Requests.plannable(request);
         return released instanceof ChangeRequest ? released.getClass() : request.getClass();
     }
@@ -224,7 +229,7 @@ class RequestWalkTest {
                 ENGLISH);
     }
 
-    private static Stream<String> refusingMembers(Request request, Sample sample) {
+    private static Stream<String> refusingMembers(PlanRequest request, Sample sample) {
         var image = sample.facts().image();
         return image.members().stream()
                 .map(MemberImage::name)
@@ -234,12 +239,13 @@ class RequestWalkTest {
                 });
     }
 
-    private static boolean isRefusedTo(Set<Permission> granted, Request request, Sample sample) {
+    private static boolean isRefusedTo(
+            Set<Permission> granted, PlanRequest request, Sample sample) {
         var image = Observations.add(sample.facts().image(), IdentityView.granting(granted));
         return isRefused(request, sample, image);
     }
 
-    private static boolean isRefused(Request request, Sample sample, ClusterImage image) {
+    private static boolean isRefused(PlanRequest request, Sample sample, ClusterImage image) {
         return Planner.plan(request, sample.facts().at(image)) instanceof RefusedPlan;
     }
 

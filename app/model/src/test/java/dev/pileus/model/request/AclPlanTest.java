@@ -16,9 +16,9 @@ import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.wiring.Requests;
@@ -313,7 +313,7 @@ class AclPlanTest {
                         image(), new ResourceLists(Map.of(NetworkAclKind.INSTANCE, stale)));
         var request = new ResourceRequest.Edit(ACL, NetworkAcl.Update.EMPTY, "");
 
-        assertThat(cautions(Planner.plan(request, Facts.of(image, ""))))
+        assertThat(cautions(Planner.plan(request, PlanFacts.of(image, ""))))
                 .contains("The network ACLs could not be read.");
     }
 
@@ -392,8 +392,8 @@ class AclPlanTest {
                                 "")));
     }
 
-    private PlannedChange plan(Request request) {
-        return Planner.plan(request, Facts.of(image(), ""));
+    private PlannedChange plan(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(image(), ""));
     }
 
     private ClusterImage image() {

@@ -9,9 +9,9 @@ import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.wiring.Requests;
@@ -147,7 +147,7 @@ class AclTrafficIT {
 
     private void checkDeletion() throws Exception {
         var deletion = new ResourceRequest.Delete(List.of(ACL));
-        assertThat(Planner.plan(deletion, Facts.of(current(), "")).obstacles()).isNotEmpty();
+        assertThat(Planner.plan(deletion, PlanFacts.of(current(), "")).obstacles()).isNotEmpty();
         console.run(saved(Requests.of(OVN.detach(ACL.name(), console.client))));
         var before = client("network acl show guard");
         var deleted = console.run(saved(deletion));
@@ -158,7 +158,7 @@ class AclTrafficIT {
     }
 
     /// Checks that the plan says "cut off" for exactly the directions in which pings then fail.
-    private void check(Request request, boolean in, boolean out, Container... containers)
+    private void check(PlanRequest request, boolean in, boolean out, Container... containers)
             throws Exception {
         var plan = saved(request);
         for (var one : containers) {
@@ -208,11 +208,11 @@ class AclTrafficIT {
         }
     }
 
-    private Request attach(AclTarget target) {
+    private PlanRequest attach(AclTarget target) {
         return Requests.of(target.attach(ACL.name(), console.client));
     }
 
-    private static Request rules(String ingress, String egress) {
+    private static PlanRequest rules(String ingress, String egress) {
         return new ResourceRequest.Edit(
                 ACL, new NetworkAcl.Update("", parse(ingress), parse(egress), Map.of()), "");
     }
@@ -228,7 +228,7 @@ class AclTrafficIT {
                 .toList();
     }
 
-    private PlannedChange saved(Request request) throws PlanFileException {
+    private PlannedChange saved(PlanRequest request) throws PlanFileException {
         var image = current();
         var context = PlanningContext.of("");
         var file = folder.resolve("plan.yaml");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.JsonFields;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
@@ -104,11 +104,11 @@ class BridgeForwardsIT {
         }
     }
 
-    private static PlannedChange plan(LiveRequests console, Request request) {
+    private static PlannedChange plan(LiveRequests console, PlanRequest request) {
         var listed = KIND.list(console.client);
         return Planner.plan(
                 request,
-                Facts.of(
+                PlanFacts.of(
                         console.awaitImage(image ->
                                 KIND.doubt(image).isEmpty() && KIND.in(image).equals(listed)),
                         ""));

@@ -15,7 +15,7 @@ import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.internal.instances.copies.PoolMove;
 import dev.pileus.model.internal.instances.copies.ProjectMove;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
@@ -271,7 +271,7 @@ class CopyRequestIT {
                                         .filter(Instance::isRunning)
                                         .map(Instance::lastUsedAt)
                                         .equals(Optional.of(get(console, key).lastUsedAt())));
-        return Planner.plan(request, Facts.of(image, ""));
+        return Planner.plan(request, PlanFacts.of(image, ""));
     }
 
     private static String failure(LiveRequests console, PlannedChange plan) {

@@ -13,7 +13,7 @@ import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.internal.instances.copies.PoolMove;
 import dev.pileus.model.internal.instances.copies.ProjectMove;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.internal.state.Observations;
@@ -148,8 +148,8 @@ class CopyRequestTest {
         var image = Observations.add(image(scene(RUNNING)), operator);
         assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old")))
                 .allMatch(request ->
-                        Planner.plan(request, Facts.of(image, "")).obstacles().isEmpty());
-        assertThat(LiveRequests.said(Planner.plan(TO_PROJECT, Facts.of(image, "")).obstacles()))
+                        Planner.plan(request, PlanFacts.of(image, "")).obstacles().isEmpty());
+        assertThat(LiveRequests.said(Planner.plan(TO_PROJECT, PlanFacts.of(image, "")).obstacles()))
                 .contains("can_create_instances", "shop");
     }
 
@@ -201,9 +201,9 @@ class CopyRequestTest {
     }
 
     private static PlannedChange plan(CopyRequest request, Scene scene) {
-        var plan = Planner.plan(request, Facts.of(image(scene), ""));
+        var plan = Planner.plan(request, PlanFacts.of(image(scene), ""));
         PlanCase.assertTranslated(plan);
-        assertThat(Planner.plan(request, Facts.of(image(scene), ""))).isEqualTo(plan);
+        assertThat(Planner.plan(request, PlanFacts.of(image(scene), ""))).isEqualTo(plan);
         return plan;
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.instances.iso.IsoVolumes;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -58,6 +58,7 @@ class IsoRequestIT {
 
     private static String run(LiveRequests console, IsoRequest request) {
         return LiveRequests.said(
-                console.attempt(Planner.plan(request, Facts.of(console.image(), ""))).remarks());
+                console.attempt(Planner.plan(request, PlanFacts.of(console.image(), "")))
+                        .remarks());
     }
 }

@@ -13,9 +13,9 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.instances.iso.IsoUploadPlan;
 import dev.pileus.model.internal.instances.iso.IsoVolumes;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
@@ -179,12 +179,12 @@ class IsoRequestTest {
         return SampleImages.withPools(scene, Json.mapper().readValue(pools, StoragePool[].class));
     }
 
-    private static String obstacles(Request request, Scene scene) {
+    private static String obstacles(PlanRequest request, Scene scene) {
         return LiveRequests.said(plan(request, scene).obstacles());
     }
 
-    private static PlannedChange plan(Request request, Scene scene) {
-        var plan = Planner.plan(request, Facts.of(image(scene), ""));
+    private static PlannedChange plan(PlanRequest request, Scene scene) {
+        var plan = Planner.plan(request, PlanFacts.of(image(scene), ""));
         PlanCase.assertTranslated(plan);
         return plan;
     }

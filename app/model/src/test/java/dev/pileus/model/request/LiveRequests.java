@@ -10,9 +10,9 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
@@ -63,8 +63,8 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return request.plan(image(), PlanningContext.of("local"));
     }
 
-    PlannedChange plan(Request request) {
-        return Planner.plan(request, Facts.of(image(), "local"));
+    PlannedChange plan(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(image(), "local"));
     }
 
     Outcome attempt(PlannedChange plan) {
@@ -81,11 +81,11 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return run(plan(request));
     }
 
-    Outcome run(Request request) {
+    Outcome run(PlanRequest request) {
         return run(plan(request));
     }
 
-    void type(RealCluster cluster, Request request) {
+    void type(RealCluster cluster, PlanRequest request) {
         type(cluster, Requests.plannable(request));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.planning.RefusedPlan;
 import dev.pileus.model.internal.planning.Sequel;
@@ -94,7 +94,7 @@ class OwnWorkGuardTest {
         var move =
                 Requests.of(
                         new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m3"));
-        var before = Facts.of(scene.image(), "");
+        var before = PlanFacts.of(scene.image(), "");
         var undo = ((StepPlan) move.draft(before)).followUp().orElseThrow();
         var moved =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")

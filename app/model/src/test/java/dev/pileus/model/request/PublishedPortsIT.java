@@ -14,9 +14,9 @@ import dev.pileus.model.internal.network.NetworkPeerKind;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
@@ -264,7 +264,7 @@ class PublishedPortsIT {
         run(publication(id, port, target));
     }
 
-    private Request publication(ForwardKind.Id id, int port, String target) {
+    private PlanRequest publication(ForwardKind.Id id, int port, String target) {
         return ForwardKind.INSTANCE.publish(
                 console.client,
                 id,
@@ -275,12 +275,12 @@ class PublishedPortsIT {
                                 + target));
     }
 
-    private void run(Request request) {
+    private void run(PlanRequest request) {
         console.run(plan(request));
     }
 
-    private PlannedChange plan(Request request) {
-        return Planner.plan(request, Facts.of(console.image(), ""));
+    private PlannedChange plan(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(console.image(), ""));
     }
 
     private String client(String line) {

@@ -19,9 +19,9 @@ import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.wiring.Requests;
@@ -328,10 +328,10 @@ class PublishedPortsTest {
         }
     }
 
-    private PlannedChange plan(Request request) throws Exception {
+    private PlannedChange plan(PlanRequest request) throws Exception {
         try (var script = script();
                 var client = script.client()) {
-            return Planner.plan(request, Facts.of(image(client), ""));
+            return Planner.plan(request, PlanFacts.of(image(client), ""));
         }
     }
 

@@ -7,8 +7,8 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.Report;
-import dev.pileus.model.internal.readback.Report.Verdict;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationMode;
@@ -53,7 +53,7 @@ class ReadBackIT {
             assertThat(verdict(home)).isEqualTo(Verdict.AS_PLANNED);
 
             var evacuated = console.attempt(evacuationWithoutForecast(console));
-            assertThat(Report.in(evacuated.remarks()).orElseThrow().problems())
+            assertThat(ResultReport.in(evacuated.remarks()).orElseThrow().problems())
                     .singleElement()
                     .satisfies(one ->
                             assertThat(PlanCase.ENGLISH.text(one.text()))
@@ -136,7 +136,7 @@ class ReadBackIT {
     }
 
     private static Verdict verdict(Outcome outcome) {
-        var report = Report.in(outcome.remarks());
+        var report = ResultReport.in(outcome.remarks());
         assertThat(report).as(LiveRequests.said(outcome.remarks())).isPresent();
         return report.orElseThrow().verdict();
     }

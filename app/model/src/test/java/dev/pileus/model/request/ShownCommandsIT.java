@@ -9,7 +9,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.forms.devices.DeviceRow;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig;
@@ -190,7 +190,9 @@ class ShownCommandsIT {
     }
 
     private static void type(RealCluster cluster, ClusterImage image, FieldEdit edit) {
-        type(cluster, Planner.plan(edit, Facts.of(image, "")).sheet(PlanCase.ENGLISH).commands());
+        type(
+                cluster,
+                Planner.plan(edit, PlanFacts.of(image, "")).sheet(PlanCase.ENGLISH).commands());
     }
 
     /// Runs a line that needs no quoting.

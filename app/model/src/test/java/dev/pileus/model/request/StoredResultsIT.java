@@ -34,8 +34,8 @@ import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.network.acl.NetworkAclKind;
-import dev.pileus.model.internal.readback.Finding;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.ResourceKinds;
@@ -178,15 +178,15 @@ class StoredResultsIT {
         void run(PlannedChange plan) {
             var outcome = console.attempt(plan);
             softly.assertThat(
-                            Report.in(outcome.remarks()).stream()
+                            ResultReport.in(outcome.remarks()).stream()
                                     .flatMap(report -> report.findings().stream())
-                                    .map(Finding::kind)
+                                    .map(ResultFinding::kind)
                                     .distinct())
                     .as(
                             "%s: %s",
                             plan.sheet(PlanCase.ENGLISH).title(),
                             LiveRequests.said(outcome.remarks()))
-                    .containsExactly(Finding.Kind.HOLDS);
+                    .containsExactly(ResultFinding.Kind.HOLDS);
         }
 
         void settings() {

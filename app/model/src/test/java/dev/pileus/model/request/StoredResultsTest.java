@@ -20,8 +20,8 @@ import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.internal.readback.FakeTimer;
-import dev.pileus.model.internal.readback.Report;
-import dev.pileus.model.internal.readback.Report.Verdict;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingsPlan;
@@ -261,7 +261,9 @@ class StoredResultsTest implements PlannedChange.Progress {
         var runner = new PlanRunner(client, () -> ConnectionMark.NONE);
         var outcome = new FakeTimer().during(() -> runner.run(plan, Consent.to(plan), this));
         var said = LiveRequests.said(outcome.remarks());
-        assertThat(Report.in(outcome.remarks()).map(Report::verdict)).as(said).contains(verdict);
+        assertThat(ResultReport.in(outcome.remarks()).map(ResultReport::verdict))
+                .as(said)
+                .contains(verdict);
         assertThat(outcome.isDone()).isEqualTo(verdict == Verdict.AS_PLANNED);
         return said;
     }

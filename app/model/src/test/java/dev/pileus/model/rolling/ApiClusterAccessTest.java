@@ -13,10 +13,10 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -95,13 +95,16 @@ class ApiClusterAccessTest {
                     }
 
                     @Override
-                    public Finding check(Reading now) {
-                        return Finding.holds();
+                    public ResultFinding check(Reading now) {
+                        return ResultFinding.holds();
                     }
                 };
-        var first = new Report(List.of(Finding.differs(text, text)), List.of(mended), List.of());
+        var first =
+                new ResultReport(
+                        List.of(ResultFinding.differs(text, text)), List.of(mended), List.of());
 
-        assertThat(access.readAgain(first).get().findings()).containsExactly(Finding.holds(text));
+        assertThat(access.readAgain(first).get().findings())
+                .containsExactly(ResultFinding.holds(text));
     }
 
     @Test

@@ -6,8 +6,8 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.internal.readback.Finding;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
@@ -68,7 +68,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final Set<String> unready = new HashSet<>();
 
     /// What the read-back of an evacuation or restore finds; nothing is stated if it is empty.
-    List<Finding> findings = List.of();
+    List<ResultFinding> findings = List.of();
 
     final Set<String> withoutSsh = new HashSet<>();
     final Map<String, Integer> exitCodes = new HashMap<>();
@@ -223,14 +223,14 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public synchronized Future<Report> readAgain(Report report) {
-        var result = new CompletableFuture<Report>();
+    public synchronized Future<ResultReport> readAgain(ResultReport report) {
+        var result = new CompletableFuture<ResultReport>();
         after(1, () -> result.complete(readBack(report.completed().getFirst())));
         return result;
     }
 
-    private Report readBack(Remark completed) {
-        return new Report(findings, List.of(), List.of(completed));
+    private ResultReport readBack(Remark completed) {
+        return new ResultReport(findings, List.of(), List.of(completed));
     }
 
     private Instant bootedAt(String member) {

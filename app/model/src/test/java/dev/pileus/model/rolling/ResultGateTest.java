@@ -2,7 +2,7 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.readback.Finding;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -12,8 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResultGateTest {
-    private static final Finding DIFFERS =
-            Finding.differs(Phrase.verbatim("Port 80 leads nowhere."), Phrase.verbatim("Move it."));
+    private static final ResultFinding DIFFERS =
+            ResultFinding.differs(
+                    Phrase.verbatim("Port 80 leads nowhere."), Phrase.verbatim("Move it."));
 
     private final FakeCluster cluster = new FakeCluster(5);
     private final FakeConsole console =
@@ -37,7 +38,9 @@ class ResultGateTest {
     void anUnconfirmedRestorePausesBeforeTheNextMember() {
         console.until(_ -> !cluster.done(Step.REBOOT).isEmpty());
         cluster.findings =
-                List.of(Finding.notConfirmed(Phrase.verbatim("Unread."), Phrase.verbatim("503")));
+                List.of(
+                        ResultFinding.notConfirmed(
+                                Phrase.verbatim("Unread."), Phrase.verbatim("503")));
 
         assertThat(console.paused().step()).isEqualTo(Step.RESTORE);
         assertThat(cluster.done(Step.EVACUATE)).containsExactly("m4");
@@ -48,7 +51,7 @@ class ResultGateTest {
 
     @Test
     void anotherTargetIsOnlyNoted() {
-        cluster.findings = List.of(Finding.noted(Phrase.verbatim("web is on m3.")));
+        cluster.findings = List.of(ResultFinding.noted(Phrase.verbatim("web is on m3.")));
 
         var step = console.finish().member("m4").orElseThrow().state(Step.EVACUATE);
 

@@ -12,7 +12,7 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.transfer.OtherCluster;
 import dev.pileus.model.internal.transfer.TransferOptions;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
@@ -220,7 +220,7 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
                 });
     }
 
-    private Request request(OtherCluster target) {
+    private PlanRequest request(OtherCluster target) {
         var place = new ImportTarget(project.get(), name.get().strip(), pool.get(), member.get());
         var archives = TypedPath.parse(folder.get()).orElseThrow();
         return original instanceof Entity.Volume volume

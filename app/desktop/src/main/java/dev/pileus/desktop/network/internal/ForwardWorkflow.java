@@ -3,7 +3,7 @@ package dev.pileus.desktop.network.internal;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.network.ForwardKind;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ final class ForwardWorkflow extends NetworkItemWorkflow<ForwardKind.Id, ForwardK
     ForwardWorkflow(
             Tasks tasks,
             Start<ForwardKind.Id, ForwardKind.Update> start,
-            Consumer<Request> finished) {
+            Consumer<PlanRequest> finished) {
         super(tasks, start, finished);
         present = start.content();
         ports =

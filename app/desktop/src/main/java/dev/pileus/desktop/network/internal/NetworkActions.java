@@ -13,7 +13,7 @@ import dev.pileus.model.internal.network.NetworkItemKind;
 import dev.pileus.model.internal.network.NetworkPeerKind;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.acl.AclTarget;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ConfigChange;
@@ -36,7 +36,7 @@ final class NetworkActions {
 
     private interface FormFactory<S extends NetworkItem.Id, U extends Record> {
         FormWorkflow create(
-                Tasks tasks, NetworkItemWorkflow.Start<S, U> start, Consumer<Request> finished);
+                Tasks tasks, NetworkItemWorkflow.Start<S, U> start, Consumer<PlanRequest> finished);
     }
 
     /// A kind with its form, and the content of a new item.
@@ -190,8 +190,8 @@ final class NetworkActions {
         ask(done -> form.factory().create(context.tasks(), start, done));
     }
 
-    private void ask(Function<Consumer<Request>, WizardWorkflow<?>> workflow) {
-        context.<Request>ask(
+    private void ask(Function<Consumer<PlanRequest>, WizardWorkflow<?>> workflow) {
+        context.<PlanRequest>ask(
                 workflow,
                 (request, again) -> context.plans().propose(Proposal.of(request).editedBy(again)));
     }

@@ -9,7 +9,7 @@ import dev.pileus.model.internal.network.ListenerKind;
 import dev.pileus.model.internal.network.NetworkItem;
 import dev.pileus.model.internal.network.NetworkItemKind;
 import dev.pileus.model.internal.network.NetworkSurvey;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
     private final Start<S, U> start;
     private final StringProperty name;
     private final StringProperty member;
-    private final Consumer<Request> finished;
+    private final Consumer<PlanRequest> finished;
 
     /// What the form begins with.
     ///
@@ -42,7 +42,7 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
     record Start<S extends NetworkItem.Id, U extends Record>(
             NetworkItemKind<S, U> kind, S id, U content, String etag, NetworkSurvey survey) {}
 
-    NetworkItemWorkflow(Tasks tasks, Start<S, U> start, Consumer<Request> finished) {
+    NetworkItemWorkflow(Tasks tasks, Start<S, U> start, Consumer<PlanRequest> finished) {
         super(
                 tasks,
                 start.id().name().isEmpty()

@@ -3,7 +3,7 @@ package dev.pileus.desktop.network.internal;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.network.NetworkPeerKind;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -22,7 +22,7 @@ final class NetworkPeerWorkflow
     NetworkPeerWorkflow(
             Tasks tasks,
             Start<NetworkPeerKind.Id, NetworkPeerKind.Update> start,
-            Consumer<Request> finished) {
+            Consumer<PlanRequest> finished) {
         super(tasks, start, finished);
         present = start.content();
 

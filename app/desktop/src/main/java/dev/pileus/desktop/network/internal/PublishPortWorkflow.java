@@ -10,7 +10,7 @@ import dev.pileus.model.internal.network.JsonFields;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -30,7 +30,7 @@ final class PublishPortWorkflow extends FormWorkflow {
 
     private final ClusterContext context;
     private final NetworkSurvey survey;
-    private final Consumer<Request> finished;
+    private final Consumer<PlanRequest> finished;
     private final TreeMap<String, AddressBook.Holding> targets = new TreeMap<>();
     private final StringProperty target = new SimpleStringProperty("");
     private final StringProperty port = new SimpleStringProperty("");
@@ -38,7 +38,8 @@ final class PublishPortWorkflow extends FormWorkflow {
     private final StringProperty listenAddress = new SimpleStringProperty("");
     private final StringProperty listenPort = new SimpleStringProperty("");
 
-    PublishPortWorkflow(ClusterContext context, NetworkSurvey survey, Consumer<Request> finished) {
+    PublishPortWorkflow(
+            ClusterContext context, NetworkSurvey survey, Consumer<PlanRequest> finished) {
         super(
                 context.tasks(),
                 Phrase.of("networks.title.publish", survey.network().name()),

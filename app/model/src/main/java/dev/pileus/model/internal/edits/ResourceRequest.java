@@ -2,10 +2,10 @@ package dev.pileus.model.internal.edits;
 
 import dev.pileus.model.internal.definitions.ResourceCreation;
 import dev.pileus.model.internal.definitions.ResourceDeletion;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.rights.Right;
@@ -16,7 +16,7 @@ import java.util.List;
 
 /// A change of resources of a [CollectionKind]. The constructors refuse any other subject, and
 /// content that is not the kind's writable part.
-public sealed interface ResourceRequest extends Request {
+public sealed interface ResourceRequest extends PlanRequest {
     @Override
     default List<Need<?>> needs(ClusterImage image) {
         return List.of();
@@ -33,12 +33,12 @@ public sealed interface ResourceRequest extends Request {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return Footprint.of(Right.CREATE, subject);
         }
 
         @Override
-        public ResourceCreation draft(Facts facts) {
+        public ResourceCreation draft(PlanFacts facts) {
             return ResourceCreation.of(subject, content, facts.image(), commands(facts));
         }
     }
@@ -52,12 +52,12 @@ public sealed interface ResourceRequest extends Request {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return Footprint.of(Right.EDIT, subject);
         }
 
         @Override
-        public SharedEdit draft(Facts facts) {
+        public SharedEdit draft(PlanFacts facts) {
             return edit(ResourceKinds.collectionOf(subject), facts.image());
         }
 
@@ -86,12 +86,12 @@ public sealed interface ResourceRequest extends Request {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return Footprint.of(Right.DELETE, subject());
         }
 
         @Override
-        public ResourceDeletion draft(Facts facts) {
+        public ResourceDeletion draft(PlanFacts facts) {
             return ResourceDeletion.of(subjects, facts.image(), commands(facts));
         }
 
@@ -107,7 +107,7 @@ public sealed interface ResourceRequest extends Request {
         }
     }
 
-    private static StockCommands commands(Facts facts) {
+    private static StockCommands commands(PlanFacts facts) {
         return new StockCommands(facts.image().server().product(), facts.remote());
     }
 }

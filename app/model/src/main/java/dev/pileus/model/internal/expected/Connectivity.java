@@ -3,8 +3,8 @@ package dev.pileus.model.internal.expected;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
@@ -73,7 +73,7 @@ record Connectivity(
     /// Returns what has been lost since `before`; empty if nothing.
     ///
     /// @param announced whether the plan has announced the loss of a listen address
-    Optional<Finding> loss(Connectivity before, Predicate<String> announced) {
+    Optional<ResultFinding> loss(Connectivity before, Predicate<String> announced) {
         var lost =
                 before.ports.stream()
                         .filter(port -> ports.stream().noneMatch(port::isSameEntrance))
@@ -83,7 +83,7 @@ record Connectivity(
         if (!left.isEmpty()) {
             var member = left.getFirst().member();
             return Optional.of(
-                    Finding.differs(
+                    ResultFinding.differs(
                             Phrase.of(
                                     "readback.port.left",
                                     names(left),
@@ -101,7 +101,7 @@ record Connectivity(
     }
 
     /// Asks for an IPv4 address if there was one, since an IPv6 address comes without DHCP.
-    private Optional<Finding> lostAddress(Connectivity before) {
+    private Optional<ResultFinding> lostAddress(Connectivity before) {
         return before.addresses.stream()
                 .filter(address -> !isIpv6(address))
                 .findFirst()
@@ -109,24 +109,24 @@ record Connectivity(
                 .filter(address -> !hasAddressLike(address))
                 .map(address ->
                         reports
-                                ? Finding.differs(
+                                ? ResultFinding.differs(
                                         Phrase.of("readback.address", title(), address),
                                         Phrase.of("readback.address.remedy"))
-                                : Finding.notConfirmed(
+                                : ResultFinding.notConfirmed(
                                         Phrase.of("readback.address.unknown", title()),
                                         Phrase.of("readback.address.noAgent")))
-                .map(Finding::soFar);
+                .map(ResultFinding::soFar);
     }
 
-    private Finding lostTarget(PublishedPort first, List<PublishedPort> lost) {
+    private ResultFinding lostTarget(PublishedPort first, List<PublishedPort> lost) {
         var text = Phrase.of("readback.port.target", names(lost), title(), first.target());
         if (!reports) {
-            return Finding.notConfirmed(
+            return ResultFinding.notConfirmed(
                             Phrase.of("readback.address.unknown", title()),
                             Phrase.of("readback.address.noAgent"))
                     .soFar();
         }
-        var finding = Finding.differs(text, Phrase.of("readback.port.target.remedy"));
+        var finding = ResultFinding.differs(text, Phrase.of("readback.port.target.remedy"));
         return hasAddressLike(first.target()) ? finding : finding.soFar();
     }
 
@@ -139,7 +139,7 @@ record Connectivity(
     }
 
     /// Returns a note if proxy devices listen on another member than `before`.
-    Optional<Finding> movedProxies(Connectivity before, Predicate<String> announced) {
+    Optional<ResultFinding> movedProxies(Connectivity before, Predicate<String> announced) {
         var proxies =
                 before.ports.stream()
                         .filter(port -> port.isProxy() && !port.isAnnounced(announced))
@@ -148,7 +148,7 @@ record Connectivity(
         return proxies.isEmpty() || from.equals(instance.location())
                 ? Optional.empty()
                 : Optional.of(
-                        Finding.noted(
+                        ResultFinding.noted(
                                 Phrase.of(
                                         "readback.port.proxy",
                                         names(proxies),

@@ -4,9 +4,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.expected.InstanceGoal.Match;
 import dev.pileus.model.internal.expected.InstanceGoal.Power;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -109,13 +109,13 @@ public final class ExpectedInstance implements Postcondition {
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         var found = read(now);
         if (found.isEmpty()) {
             var gone = Phrase.of("plan.result.gone", title(), 1);
             return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
-                    ? Finding.noted(gone)
-                    : Finding.differs(gone, Phrase.of("readback.gone.remedy"));
+                    ? ResultFinding.noted(gone)
+                    : ResultFinding.differs(gone, Phrase.of("readback.gone.remedy"));
         }
         var instance = found.get();
         if (instance.statusCode() == StatusCode.ERROR) {
@@ -130,7 +130,7 @@ public final class ExpectedInstance implements Postcondition {
             return ExpectedStatus.differs(instance, expected()).soFar();
         }
         if (now.sinceChange().compareTo(settling()) < 0) {
-            return Finding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
+            return ResultFinding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
         }
         return before == null ? placed : connectivity(before, instance, placed, now);
     }
@@ -142,38 +142,39 @@ public final class ExpectedInstance implements Postcondition {
                 : reads.instance(goal.key());
     }
 
-    private Finding placement(Instance instance) {
+    private ResultFinding placement(Instance instance) {
         var at = instance.location();
         var elsewhere = Phrase.of("readback.elsewhere", title(), at, targets());
         var match = goal.compare(instance, true, at.equals(goal.from()));
         return switch (match) {
-            case AS_PLANNED -> Finding.holds();
+            case AS_PLANNED -> ResultFinding.holds();
             case LEFT_STOPPED ->
-                    Finding.differs(
+                    ResultFinding.differs(
                             Phrase.of("readback.leftStopped", title()),
                             Phrase.of("readback.leftStopped.remedy"));
-            case STILL_RUNS -> Finding.noted(Phrase.of("readback.stillRuns", title(), at));
+            case STILL_RUNS -> ResultFinding.noted(Phrase.of("readback.stillRuns", title(), at));
             case ELSEWHERE, NOT_MOVED -> {
                 boolean stays = match == Match.NOT_MOVED;
                 var text = stays ? Phrase.of("readback.notMoved", title(), at) : elsewhere;
                 boolean harmless = terms.forecast() && !(stays && instance.isUp());
                 yield harmless
-                        ? Finding.noted(text)
-                        : Finding.differs(text, Phrase.of("readback.notMoved.remedy"));
+                        ? ResultFinding.noted(text)
+                        : ResultFinding.differs(text, Phrase.of("readback.notMoved.remedy"));
             }
         };
     }
 
-    private Finding connectivity(Connectivity had, Instance instance, Finding placed, Reading now) {
+    private ResultFinding connectivity(
+            Connectivity had, Instance instance, ResultFinding placed, Reading now) {
         if (had.addresses().isEmpty() && had.ports().isEmpty()) {
             return placed;
         }
         var has = Connectivity.read(instance, now);
         return has.loss(had, terms.announced())
-                .or(() -> Optional.of(placed).filter(one -> one.kind() == Finding.Kind.NOTED))
+                .or(() -> Optional.of(placed).filter(one -> one.kind() == ResultFinding.Kind.NOTED))
                 .or(() -> has.movedProxies(had, terms.announced()))
                 .orElseGet(() ->
-                        Finding.holds(
+                        ResultFinding.holds(
                                 Phrase.of(
                                         "readback.holds.reached",
                                         expected(),

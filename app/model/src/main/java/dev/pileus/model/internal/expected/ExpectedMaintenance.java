@@ -2,9 +2,9 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.store.InstanceKey;
@@ -66,7 +66,7 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         var name = plan.member();
         var member =
                 ExpectedVotes.members(now).stream()
@@ -75,7 +75,7 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
         var wanted = plan instanceof EvacuationPlan ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
         if (member.filter(one -> one.condition() == wanted).isEmpty()) {
             var status = member.map(ClusterMember::status).orElse("-");
-            return Finding.differs(
+            return ResultFinding.differs(
                             Phrase.of("readback.status", name, status, expected()),
                             Phrase.of("readback.status.remedy"))
                     .soFar();
@@ -86,8 +86,8 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
                         : List.<InstanceKey>of();
         var names = Phrase.firstOf(unplanned.stream().map(InstanceKey::title).toList(), 5, ", ");
         return unplanned.isEmpty()
-                ? Finding.holds()
-                : Finding.differs(
+                ? ResultFinding.holds()
+                : ResultFinding.differs(
                         Phrase.of("readback.notMoved", names, name),
                         Phrase.of("readback.notMoved.remedy"));
     }

@@ -2,9 +2,9 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 
@@ -25,25 +25,25 @@ public record ExpectedStatus(InstanceKey key, int status) implements Postconditi
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         var found = new InstanceReads(now).instance(key);
         if (found.isEmpty()) {
             var gone = Phrase.of("plan.result.gone", key.title(), 1);
             return status != StatusCode.STOPPED
-                    ? Finding.differs(gone, Phrase.of("readback.gone.remedy"))
-                    : Finding.holds(gone);
+                    ? ResultFinding.differs(gone, Phrase.of("readback.gone.remedy"))
+                    : ResultFinding.holds(gone);
         }
         var instance = found.get();
         if (status == (instance.isRunning() ? StatusCode.RUNNING : instance.statusCode())) {
-            return Finding.holds();
+            return ResultFinding.holds();
         }
         return instance.statusCode() == StatusCode.ERROR
                 ? unknown(instance).soFar()
                 : differs(instance, expected()).soFar();
     }
 
-    static Finding differs(Instance instance, Phrase expected) {
-        return Finding.differs(
+    static ResultFinding differs(Instance instance, Phrase expected) {
+        return ResultFinding.differs(
                 Phrase.of(
                         "readback.status",
                         InstanceKey.of(instance).title(),
@@ -53,8 +53,8 @@ public record ExpectedStatus(InstanceKey key, int status) implements Postconditi
     }
 
     /// Returns the finding for the status `Error`, which the instances of a silent member have.
-    static Finding unknown(Instance instance) {
-        return Finding.notConfirmed(
+    static ResultFinding unknown(Instance instance) {
+        return ResultFinding.notConfirmed(
                 Phrase.of("readback.status.unknown", InstanceKey.of(instance).title()),
                 Phrase.of("readback.status.error", instance.location()));
     }

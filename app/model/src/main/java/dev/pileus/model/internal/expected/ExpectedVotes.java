@@ -2,9 +2,9 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public record ExpectedVotes(Quorum forecast) implements Postcondition {
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         var voters = members(now).stream().filter(ClusterMember::isVoter).toList();
         int online =
                 (int)
@@ -42,7 +42,7 @@ public record ExpectedVotes(Quorum forecast) implements Postcondition {
                                 .filter(one -> one.condition() != MemberStatus.OFFLINE)
                                 .count();
         if (voters.size() == forecast.voters() && online >= forecast.online()) {
-            return Finding.holds();
+            return ResultFinding.holds();
         }
         var text =
                 Phrase.of(
@@ -53,10 +53,10 @@ public record ExpectedVotes(Quorum forecast) implements Postcondition {
                         forecast.voters());
         var actual = Quorum.counted(online, voters.size());
         if (actual.survives() > forecast.survives()) {
-            return Finding.noted(text);
+            return ResultFinding.noted(text);
         }
         return actual.holds() && actual.survives() == forecast.survives()
-                ? Finding.noted(text).soFar()
-                : Finding.differs(text, Phrase.of("readback.votes.remedy")).soFar();
+                ? ResultFinding.noted(text).soFar()
+                : ResultFinding.differs(text, Phrase.of("readback.votes.remedy")).soFar();
     }
 }

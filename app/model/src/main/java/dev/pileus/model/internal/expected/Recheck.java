@@ -4,7 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record Recheck(PlannedChange change, Outcome outcome) implements PlannedC
 
     /// Returns whether a plan has completed, and only its read-back keeps it from being done.
     public static boolean suits(Outcome outcome) {
-        return !outcome.isDone() && Report.in(outcome.remarks()).isPresent();
+        return !outcome.isDone() && ResultReport.in(outcome.remarks()).isPresent();
     }
 
     /// Returns the retry that an outcome allows; empty unless it [#suits].
@@ -46,7 +46,7 @@ public record Recheck(PlannedChange change, Outcome outcome) implements PlannedC
     /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var report = Report.in(outcome.remarks()).orElseThrow();
+        var report = ResultReport.in(outcome.remarks()).orElseThrow();
         ReadBack.current().expect(report.postconditions());
         return new Outcome(
                 true,

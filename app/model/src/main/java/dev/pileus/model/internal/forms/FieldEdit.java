@@ -2,10 +2,10 @@ package dev.pileus.model.internal.forms;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.edits.SharedEdit;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.SharedConfig;
@@ -24,7 +24,7 @@ import java.util.List;
 ///
 /// @param afterRestart the changed keys that a running instance gets only when it restarts
 public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> afterRestart)
-        implements Request {
+        implements PlanRequest {
     public FieldEdit {
         changes = List.copyOf(changes);
         afterRestart = List.copyOf(afterRestart);
@@ -54,13 +54,13 @@ public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> 
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return Footprint.of(Right.EDIT, subject)
                 .on(changes.stream().map(change -> change.field().member()).toList());
     }
 
     @Override
-    public SharedEdit draft(Facts facts) {
+    public SharedEdit draft(PlanFacts facts) {
         var image = facts.image();
         var target = FormTarget.of(subject).orElseThrow();
         var running = target.configured(image).stream().filter(Instance::isUp).toList();

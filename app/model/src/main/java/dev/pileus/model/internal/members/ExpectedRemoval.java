@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.members;
 
 import dev.pileus.model.internal.expected.ExpectedVotes;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -23,25 +23,25 @@ public record ExpectedRemoval(String member, Quorum forecast) implements Postcon
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         // A console on the removed member's unix socket reaches only that server.
         if (!now.server().cluster().get().enabled()) {
-            return Finding.noted(Phrase.of("members.remove.expected.alone", member));
+            return ResultFinding.noted(Phrase.of("members.remove.expected.alone", member));
         }
         if (now.server().members().list().stream()
                 .anyMatch(one -> one.serverName().equals(member))) {
-            return Finding.differs(
+            return ResultFinding.differs(
                             Phrase.of("members.remove.listed", member),
                             Phrase.of("members.remove.listed.remedy"))
                     .soFar();
         }
         if (!forecast.holds()) {
-            return Finding.holds();
+            return ResultFinding.holds();
         }
         var votes = new ExpectedVotes(forecast);
         var found = votes.check(now);
-        return found.kind() == Finding.Kind.HOLDS
-                ? Finding.holds(new Phrase.Joined(" ", List.of(expected(), votes.expected())))
+        return found.kind() == ResultFinding.Kind.HOLDS
+                ? ResultFinding.holds(new Phrase.Joined(" ", List.of(expected(), votes.expected())))
                 : found;
     }
 }

@@ -7,7 +7,7 @@ import dev.pileus.base.internal.Sizes;
 import dev.pileus.model.internal.members.RemovalObstacle.Cause;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability;
-import dev.pileus.model.internal.state.MemberSettings;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
@@ -66,7 +66,7 @@ public record RemovalConditions(
     }
 
     private Optional<RemovalObstacle> volume(VolumeMove move) {
-        var key = MemberSettings.keyNaming(image, move.pool(), move.volume());
+        var key = MemberConfigs.keyNaming(image, move.pool(), move.volume());
         if (key.isPresent()) {
             return Optional.of(
                     new RemovalObstacle(Cause.DAEMON_VOLUME, member, move.title(), key.get()));

@@ -2,8 +2,8 @@ package dev.pileus.model.internal.planning;
 
 import dev.pileus.model.store.ClusterImage;
 
-/// Something that a plan relies on and the cached state lacks. Implement it as a record: [Facts]
-/// finds the value by equality.
+/// Something that a plan relies on and the cached state lacks. Implement it as a record:
+/// [PlanFacts] finds the value by equality.
 public interface Need<T> {
     /// Reads the value; blocks, and changes nothing. A value that a plan can do without is an
     /// `Optional`; any other failure is thrown.

@@ -18,12 +18,12 @@ public final class Planner {
     private Planner() {}
 
     /// Reads what a request needs; blocks.
-    public static Facts read(Request request, Sources sources, ClusterImage image) {
-        return read(request, sources, Facts.of(image, sources.remote()));
+    public static PlanFacts read(PlanRequest request, Sources sources, ClusterImage image) {
+        return read(request, sources, PlanFacts.of(image, sources.remote()));
     }
 
     /// Reads the needs that are not known yet; blocks.
-    public static Facts read(Request request, Sources sources, Facts known) {
+    public static PlanFacts read(PlanRequest request, Sources sources, PlanFacts known) {
         var facts = known;
         for (var need : request.needs(known.image())) {
             facts = read(need, sources, facts);
@@ -31,7 +31,7 @@ public final class Planner {
         return facts;
     }
 
-    private static <T> Facts read(Need<T> need, Sources sources, Facts known) {
+    private static <T> PlanFacts read(Need<T> need, Sources sources, PlanFacts known) {
         return known.find(need).isPresent()
                 ? known
                 : known.with(need, need.read(sources, known.image()));
@@ -39,7 +39,7 @@ public final class Planner {
 
     /// Computes the plan to show and run, without asking a server: the request's own draft, or a
     /// [RefusedPlan].
-    public static PlannedChange plan(Request request, Facts facts) {
+    public static PlannedChange plan(PlanRequest request, PlanFacts facts) {
         var draft = request.draft(facts);
         var footprint = request.touches(facts);
         var image = facts.image();

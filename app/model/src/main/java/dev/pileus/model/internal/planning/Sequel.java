@@ -14,7 +14,7 @@ public record Sequel(
         Subject subject,
         Footprint footprint,
         Function<ClusterImage, ? extends PlannedChange> change)
-        implements Request {
+        implements PlanRequest {
     public static Sequel of(Subject subject, Footprint footprint, FollowUp next) {
         return new Sequel(subject, next.isUndo() ? footprint.reversed() : footprint, next.change());
     }
@@ -25,12 +25,12 @@ public record Sequel(
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return footprint;
     }
 
     @Override
-    public PlannedChange draft(Facts facts) {
+    public PlannedChange draft(PlanFacts facts) {
         return change.apply(facts.image());
     }
 

@@ -51,8 +51,8 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     record Due(Postcondition postcondition, Duration since) {}
 
     /// Returns the final finding of each postcondition.
-    List<Finding> poll(List<Due> due) {
-        var findings = new ArrayList<Finding>();
+    List<ResultFinding> poll(List<Due> due) {
+        var findings = new ArrayList<ResultFinding>();
         settle(due);
         var start = timer.now();
         var open = due;
@@ -96,7 +96,7 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     }
 
     /// Checks each postcondition once, and returns the findings in the same order.
-    List<Finding> round(List<Due> due, Duration waited) {
+    List<ResultFinding> round(List<Due> due, Duration waited) {
         var reading = new Reading(server);
         var now = timer.now();
         return due.stream()
@@ -111,7 +111,8 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
                 .toList();
     }
 
-    private static Finding check(Postcondition postcondition, Reading reading, Duration waited) {
+    private static ResultFinding check(
+            Postcondition postcondition, Reading reading, Duration waited) {
         try {
             return postcondition.check(reading).orText(postcondition.expected());
         } catch (ClientException failure) {
@@ -132,8 +133,9 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
         };
     }
 
-    static Finding unread(Postcondition postcondition, Phrase reason) {
-        return Finding.notConfirmed(Phrase.of("readback.unread", postcondition.expected()), reason);
+    static ResultFinding unread(Postcondition postcondition, Phrase reason) {
+        return ResultFinding.notConfirmed(
+                Phrase.of("readback.unread", postcondition.expected()), reason);
     }
 
     /// Reads the baselines of postconditions, and returns what to check after the change.
@@ -169,7 +171,7 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
         }
 
         @Override
-        public Finding check(Reading now) {
+        public ResultFinding check(Reading now) {
             var finding = stated.check(now);
             return finding.isProblem()
                     ? finding
@@ -178,9 +180,9 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     }
 
     /// A postcondition whose finding no reading changes.
-    record Known(Phrase expected, Finding finding) implements Postcondition {
+    record Known(Phrase expected, ResultFinding finding) implements Postcondition {
         @Override
-        public Finding check(Reading now) {
+        public ResultFinding check(Reading now) {
             return finding;
         }
     }

@@ -14,7 +14,7 @@ public interface Postcondition {
     ///
     /// @throws dev.pileus.client.ClientException if the state cannot be read, which is reported as
     ///   not confirmed
-    Finding check(Reading now);
+    ResultFinding check(Reading now);
 
     /// Returns the postcondition to check after the change, given the state before its first
     /// request. If this throws a `ClientException`, the plan runs and is not confirmed.

@@ -33,7 +33,7 @@ public final class ReadBack {
     private final AtomicLong spentNanos = new AtomicLong();
     private final Queue<Due> due = new ConcurrentLinkedQueue<>();
     private final Queue<Postcondition> checked = new ConcurrentLinkedQueue<>();
-    private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
+    private final Queue<ResultFinding> findings = new ConcurrentLinkedQueue<>();
 
     /// Creates the read-back of one run.
     ///
@@ -119,37 +119,37 @@ public final class ReadBack {
     }
 
     /// Adds a finding that the plan has made by itself, such as a comparison of checksums.
-    public void found(Finding finding) {
+    public void found(ResultFinding finding) {
         expect(List.of(new Poller.Known(finding.remark().headline(), finding)));
     }
 
     /// Adds a harmless difference, which alone does not make the plan count as read back.
     public void note(Phrase difference) {
-        findings.add(Finding.noted(difference));
+        findings.add(ResultFinding.noted(difference));
     }
 
     /// Reads back what has been expected so far, and blocks until nothing is open. A plan calls
     /// this before a step that depends on the results, such as deleting an original.
-    public Report confirm() {
+    public ResultReport confirm() {
         return confirm(List.of());
     }
 
     /// Works as [#confirm()], for a plan that has completed with the given remarks.
-    public Report confirm(List<Remark> completed) {
+    public ResultReport confirm(List<Remark> completed) {
         var taken = take();
         if (!taken.isEmpty()) {
             onReading.run();
             findings.addAll(timed(() -> poller.poll(taken)));
         }
-        return new Report(List.copyOf(findings), List.copyOf(checked), completed);
+        return new ResultReport(List.copyOf(findings), List.copyOf(checked), completed);
     }
 
     /// Reads once, for a plan that has failed, and returns the definite differences.
-    public List<Finding> differences() {
+    public List<ResultFinding> differences() {
         poller.round(take(), Duration.ZERO).stream()
                 .filter(finding -> !finding.open())
                 .forEach(findings::add);
-        return confirm().of(Finding.Kind.DIFFERS);
+        return confirm().of(ResultFinding.Kind.DIFFERS);
     }
 
     private List<Due> take() {

@@ -28,6 +28,7 @@ public final class StatedResults {
     public Optional<Phrase> text() {
         return expected.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Phrase.of("readback.expected", Report.brief(List.copyOf(expected))));
+                : Optional.of(
+                        Phrase.of("readback.expected", ResultReport.brief(List.copyOf(expected))));
     }
 }

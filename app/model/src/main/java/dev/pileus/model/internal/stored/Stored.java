@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.stored;
 
 import dev.pileus.client.ClientException;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -29,8 +29,8 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
                 Phrase.of("stored.gone", name),
                 now ->
                         read(now).isEmpty()
-                                ? Finding.holds()
-                                : Finding.differs(Phrase.of("stored.remains", name), REMEDY));
+                                ? ResultFinding.holds()
+                                : ResultFinding.differs(Phrase.of("stored.remains", name), REMEDY));
     }
 
     /// Expects these values, of which an empty one must be unset. Other values are not compared.
@@ -41,7 +41,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
                         read(now)
                                 .map(stored -> compare(sent, stored))
                                 .orElseGet(() ->
-                                        Finding.differs(
+                                        ResultFinding.differs(
                                                 Phrase.of("stored.missing", name), REMEDY)));
     }
 
@@ -71,7 +71,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
         }
     }
 
-    private Finding compare(Map<String, String> sent, Map<String, String> stored) {
+    private ResultFinding compare(Map<String, String> sent, Map<String, String> stored) {
         var keys =
                 sent.entrySet().stream()
                         .filter(one ->
@@ -81,12 +81,12 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
                         .sorted()
                         .toList();
         if (keys.isEmpty()) {
-            return Finding.holds();
+            return ResultFinding.holds();
         }
         var text = Phrase.of("stored.differs", name, describe(keys, sent, stored));
         return keys.stream().allMatch(key -> StoredSpelling.isServersChoice(key, value(sent, key)))
-                ? Finding.noted(text)
-                : Finding.differs(text, REMEDY);
+                ? ResultFinding.noted(text)
+                : ResultFinding.differs(text, REMEDY);
     }
 
     private static Phrase describe(
@@ -114,7 +114,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
     ///
     /// @param meaning returns what a failed read shows; empty if it shows nothing
     public static Postcondition ifUnread(
-            Postcondition stated, Function<ClientException, Optional<Finding>> meaning) {
+            Postcondition stated, Function<ClientException, Optional<ResultFinding>> meaning) {
         return new Check(
                 stated.expected(),
                 now -> {
@@ -127,10 +127,10 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
     }
 
     /// A postcondition with a comparison of its own.
-    public record Check(Phrase expected, Function<Reading, Finding> comparison)
+    public record Check(Phrase expected, Function<Reading, ResultFinding> comparison)
             implements Postcondition {
         @Override
-        public Finding check(Reading now) {
+        public ResultFinding check(Reading now) {
             return comparison.apply(now);
         }
     }
@@ -146,7 +146,7 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
         }
 
         @Override
-        public Finding check(Reading now) {
+        public ResultFinding check(Reading now) {
             return otherwise.check(now);
         }
 

@@ -2,9 +2,9 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,7 +20,7 @@ record ExpectedCopy(TransferTarget target, Supplier<Optional<ServerApi>> open, P
     }
 
     @Override
-    public Finding check(Reading now) {
+    public ResultFinding check(Reading now) {
         var server = open.get();
         if (server.isPresent()) {
             return check(server.get(), now);
@@ -28,17 +28,17 @@ record ExpectedCopy(TransferTarget target, Supplier<Optional<ServerApi>> open, P
         try (var connection = target.opener().get()) {
             return check(connection.api(), now);
         } catch (FailedException unopened) {
-            return Finding.notConfirmed(expected(), unopened.words());
+            return ResultFinding.notConfirmed(expected(), unopened.words());
         }
     }
 
     /// Replaces the usual remedy: starting the copy may give two instances the same addresses.
-    private Finding check(ServerApi server, Reading now) {
+    private ResultFinding check(ServerApi server, Reading now) {
         var found = there.check(new Reading(server).after(now.sinceChange()));
-        return new Finding(
+        return new ResultFinding(
                 found.kind(),
-                found.kind() == Finding.Kind.HOLDS ? expected() : labelled(found.text()),
-                found.kind() == Finding.Kind.DIFFERS
+                found.kind() == ResultFinding.Kind.HOLDS ? expected() : labelled(found.text()),
+                found.kind() == ResultFinding.Kind.DIFFERS
                         ? Phrase.of("transfer.readback.remedy")
                         : found.detail(),
                 found.open());

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.transfer;
 
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
@@ -14,7 +14,7 @@ import java.util.List;
 
 /// A request to copy, refresh or move an instance to another cluster.
 public record TransferRequest(InstanceKey instance, OtherCluster target, TransferOptions options)
-        implements Request, Need<TransferSurvey> {
+        implements PlanRequest, Need<TransferSurvey> {
     @Override
     public Entity subject() {
         return new Entity.Instance(instance.project(), instance.name());
@@ -31,7 +31,7 @@ public record TransferRequest(InstanceKey instance, OtherCluster target, Transfe
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         var survey = facts.get(this);
         var copy = survey.place().instance();
         var here =
@@ -62,7 +62,7 @@ public record TransferRequest(InstanceKey instance, OtherCluster target, Transfe
     }
 
     @Override
-    public TransferPlan draft(Facts facts) {
+    public TransferPlan draft(PlanFacts facts) {
         return new TransferChecks(facts.get(this), facts.image()).plan();
     }
 

@@ -9,7 +9,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.Report;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -250,7 +250,7 @@ final class TransferRun {
         requireOriginalUntouched();
     }
 
-    private Report readCopyBack() {
+    private ResultReport readCopyBack() {
         var readBack = ReadBack.current();
         readBack.expect(
                 List.of(survey.expectedCopy(() -> Optional.of(target).filter(_ -> !ended))));

@@ -6,13 +6,13 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -31,7 +31,7 @@ import java.util.function.DoubleConsumer;
 /// @param folder holds the archive
 public record VolumeTransferRequest(
         Entity.Volume volume, OtherCluster target, ImportTarget place, Path folder)
-        implements Request, Need<VolumeTransferRequest.Sending> {
+        implements PlanRequest, Need<VolumeTransferRequest.Sending> {
     public VolumeTransferRequest {
         folder = folder.toAbsolutePath();
     }
@@ -63,7 +63,7 @@ public record VolumeTransferRequest(
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         var sending = facts.get(this);
         return sending.volume().footprint(sending.target());
     }
@@ -74,7 +74,7 @@ public record VolumeTransferRequest(
     }
 
     @Override
-    public CrossClusterPlan draft(Facts facts) {
+    public CrossClusterPlan draft(PlanFacts facts) {
         var sending = facts.get(this);
         var image = facts.image();
         var target = sending.target();
@@ -180,7 +180,9 @@ public record VolumeTransferRequest(
                                 .requireEqual(there, copy);
                     }
                     ReadBack.current()
-                            .found(Finding.holds(Phrase.of("transfer.readback.volume", title())));
+                            .found(
+                                    ResultFinding.holds(
+                                            Phrase.of("transfer.readback.volume", title())));
                 } catch (FailedException failure) {
                     throw new FailedException(
                             Phrase.of("transfer.left.unverified", title()), failure.words());

@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.wiring;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.request.Plannable;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Converts between the released [PlanningContext] and the planner's [Facts].
+/// Converts between the released [PlanningContext] and the planner's [PlanFacts].
 public final class Contexts {
     private static final Need<PlanningContext> BASE = new Needs.Connections();
 
@@ -26,27 +26,27 @@ public final class Contexts {
     }
 
     /// Returns the facts that take no request to a server.
-    public static Facts local(Sources sources, ClusterImage image) {
-        return Facts.of(image, sources.remote()).with(BASE, BASE.read(sources, image));
+    public static PlanFacts local(Sources sources, ClusterImage image) {
+        return PlanFacts.of(image, sources.remote()).with(BASE, BASE.read(sources, image));
     }
 
     /// Returns the facts that a view has from listing the volumes of a pool.
-    public static Facts listed(ClusterImage image, String pool, List<StorageVolume> volumes) {
-        return Facts.of(image, "")
+    public static PlanFacts listed(ClusterImage image, String pool, List<StorageVolume> volumes) {
+        return PlanFacts.of(image, "")
                 .with(
                         new Needs.Volumes(Set.of(pool)),
                         context -> context.withVolumes(Map.of(pool, volumes)));
     }
 
-    public static Facts facts(ClusterImage image, PlanningContext context) {
+    public static PlanFacts facts(ClusterImage image, PlanningContext context) {
         var values =
                 context.certificateListener() instanceof Carrier carrier
                         ? carrier.values()
                         : Map.<Need<?>, Object>of();
-        return new Facts(image, context.remote(), values).with(BASE, context);
+        return new PlanFacts(image, context.remote(), values).with(BASE, context);
     }
 
-    public static PlanningContext of(Facts facts) {
+    public static PlanningContext of(PlanFacts facts) {
         var context = facts.find(BASE).orElseGet(() -> PlanningContext.of(facts.remote()));
         var others = new HashMap<Need<?>, Object>();
         for (var entry : facts.values().entrySet()) {

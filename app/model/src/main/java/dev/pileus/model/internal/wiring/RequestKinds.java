@@ -8,7 +8,7 @@ import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.iso.IsoRequest;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.transfer.TransferRequest;
 import dev.pileus.model.internal.transfer.VolumeTransferRequest;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
 public final class RequestKinds {
     /// One record, or one sealed interface of records, per feature. Their names and those of their
     /// components are the names in the file.
-    public static final List<Class<? extends Request>> ALL =
+    public static final List<Class<? extends PlanRequest>> ALL =
             List.of(
                     CopyRequest.class, // instances
                     IsoRequest.class, // installation media

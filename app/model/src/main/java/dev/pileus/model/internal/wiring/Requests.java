@@ -2,11 +2,11 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.edits.ResourceRequest;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.Plannable;
@@ -16,14 +16,14 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 
-/// Converts between the released [Plannable] and the planner's [Request].
+/// Converts between the released [Plannable] and the planner's [PlanRequest].
 public final class Requests {
     private Requests() {}
 
     /// Returns a request as a user reviews it. Unlike the plain write that programs get from
     /// [Plannable#plan], the edit of something that instances use then shows them, and needs
     /// consent.
-    public static Request of(Plannable request) {
+    public static PlanRequest of(Plannable request) {
         return request instanceof View(var inner) ? inner : new Released(request, true);
     }
 
@@ -42,25 +42,25 @@ public final class Requests {
     }
 
     /// Returns a request in the form that released signatures take.
-    public static Plannable plannable(Request request) {
+    public static Plannable plannable(PlanRequest request) {
         return request instanceof Released(var inner, _) ? inner : new View(request);
     }
 
     /// Returns whether a plan file can hold the request.
-    public static boolean isRegistered(Request request) {
+    public static boolean isRegistered(PlanRequest request) {
         return plannable(request) instanceof ChangeRequest
                 || RequestKinds.ALL.stream().anyMatch(kind -> kind.isInstance(request));
     }
 
     /// Returns the request that deletes a selection of any registered kind of resource.
-    public static Request deletion(Subject selection) {
+    public static PlanRequest deletion(Subject selection) {
         return selection instanceof Entity entity
                 ? of(new DefinitionChange.Delete(entity.all()))
                 : new ResourceRequest.Delete(List.copyOf(selection.all()));
     }
 
     /// A request that is not released, as callers get it from a plan file.
-    public record View(Request request) implements Plannable {
+    public record View(PlanRequest request) implements Plannable {
         @Override
         public Subject subject() {
             return request.subject();
@@ -77,7 +77,7 @@ public final class Requests {
         }
     }
 
-    private record Released(Plannable request, boolean isReviewed) implements Request {
+    private record Released(Plannable request, boolean isReviewed) implements PlanRequest {
         @Override
         public Subject subject() {
             return request.subject();
@@ -89,12 +89,12 @@ public final class Requests {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return isOwnPlan() ? Footprint.NONE : Footprints.of(request, facts.image());
         }
 
         @Override
-        public PlannedChange draft(Facts facts) {
+        public PlannedChange draft(PlanFacts facts) {
             var context = Contexts.of(facts);
             if (request instanceof ChangeRequest known) {
                 return Drafts.of(known, isReviewed, facts.image(), context);

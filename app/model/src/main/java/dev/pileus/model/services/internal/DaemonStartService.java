@@ -4,8 +4,8 @@ import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.internal.state.MemberKey;
-import dev.pileus.model.internal.state.MemberSettings;
 import dev.pileus.model.services.internal.ServiceAnswer.State;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -84,7 +84,7 @@ record DaemonStartService() implements HostService {
         }
 
         List<ServiceAnswer> findings() {
-            var settings = MemberSettings.of(image, member);
+            var settings = MemberConfigs.of(image, member);
             if (settings.isPresent()) {
                 for (var kind : MemberKey.values()) {
                     kind.in(settings.get())

@@ -7,7 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
@@ -108,7 +108,7 @@ class ConfigFormTest {
     }
 
     private List<String> cautions(FormDraft draft) {
-        return Planner.plan(FieldEdit.of(form(draft)), Facts.of(image, "")).cautions().stream()
+        return Planner.plan(FieldEdit.of(form(draft)), PlanFacts.of(image, "")).cautions().stream()
                 .map(one -> ENGLISH.text(one.headline()))
                 .toList();
     }

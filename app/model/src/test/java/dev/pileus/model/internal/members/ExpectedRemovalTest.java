@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.actions.Script;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -22,7 +22,7 @@ class ExpectedRemovalTest {
         "false, m4, NOTED"
     })
     void expectsTheMemberGoneAndTheVotesAsForecast(
-            boolean clustered, String listed, Finding.Kind expected) throws Exception {
+            boolean clustered, String listed, ResultFinding.Kind expected) throws Exception {
         var image = Scene.of(Software.INCUS_NEWEST, listed.split(" ")).image();
         var members = image.members().stream().map(MemberImage::member).toList();
         try (var server = Script.start();

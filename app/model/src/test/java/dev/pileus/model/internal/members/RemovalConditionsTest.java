@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.state.Availability;
-import dev.pileus.model.internal.state.MemberSettings;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Guest;
@@ -57,7 +57,7 @@ class RemovalConditionsTest {
 
     private ClusterImage withImagesIn(String volume) {
         var settings = Map.of("cluster.https_address", "m3:8443", "storage.images_volume", volume);
-        return Observations.add(scene.image(), new MemberSettings(Map.of("m3", settings)));
+        return Observations.add(scene.image(), new MemberConfigs(Map.of("m3", settings)));
     }
 
     private ClusterImage withoutPoolOn(String member) {

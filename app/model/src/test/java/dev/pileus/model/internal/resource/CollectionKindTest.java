@@ -15,9 +15,9 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.history.EventNames;
 import dev.pileus.model.internal.edits.ResourceRequest;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Request;
 import dev.pileus.model.internal.state.ApiObservers;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.wiring.Requests;
@@ -38,9 +38,9 @@ class CollectionKindTest {
     private static final SampleKind KIND = new SampleKind();
     private static final ConfigUpdate NEW = new ConfigUpdate("new", Map.of());
     private static final String OLD = "{\"name\":\"web\",\"description\":\"old\",\"used_by\":[]}";
-    private static final Request CREATE = new ResourceRequest.Create(WEB, NEW);
-    private static final Request EDIT = new ResourceRequest.Edit(WEB, NEW, "");
-    private static final Request DELETE = Requests.deletion(WEB);
+    private static final PlanRequest CREATE = new ResourceRequest.Create(WEB, NEW);
+    private static final PlanRequest EDIT = new ResourceRequest.Edit(WEB, NEW, "");
+    private static final PlanRequest DELETE = Requests.deletion(WEB);
 
     private final ClusterImage unlisted =
             Scene.of(Software.INCUS_NEWEST, "m1").extension("sample").image();
@@ -68,7 +68,7 @@ class CollectionKindTest {
         var failed = observe(observe(unlisted));
         assertThat(KIND.find(WEB, failed)).isPresent();
         assertThat(KIND.doubt(failed)).containsInstanceOf(Doubt.Unread.class);
-        assertThat(Planner.plan(DELETE, Facts.of(failed, "")).obstacles()).hasSize(1);
+        assertThat(Planner.plan(DELETE, PlanFacts.of(failed, "")).obstacles()).hasSize(1);
         var emptied = observe(failed);
         assertThat(KIND.in(emptied)).isEmpty();
         assertThat(KIND.doubt(emptied)).isEmpty();
@@ -79,16 +79,16 @@ class CollectionKindTest {
         var image = observe(Scene.of(Software.INCUS_NEWEST, "m1").image());
         assertThat(script.requests()).noneMatch(request -> request.contains(LIST));
         assertThat(KIND.doubt(image)).isEmpty();
-        assertThat(Planner.plan(CREATE, Facts.of(image, "")).obstacles()).hasSize(1);
+        assertThat(Planner.plan(CREATE, PlanFacts.of(image, "")).obstacles()).hasSize(1);
     }
 
     @Test
     void refusesATakenNameAUsedResourceAndAnotherKind() {
-        assertThat(Planner.plan(CREATE, Facts.of(listed, "")).obstacles()).hasSize(1);
+        assertThat(Planner.plan(CREATE, PlanFacts.of(listed, "")).obstacles()).hasSize(1);
         assertThat(
                         Planner.plan(
                                         DELETE,
-                                        Facts.of(
+                                        PlanFacts.of(
                                                 SampleKind.listed(unlisted, "", "/1.0/instances/a"),
                                                 ""))
                                 .obstacles())
@@ -108,7 +108,7 @@ class CollectionKindTest {
                 .refuses(read, 404, "not found")
                 .answers(read, OLD);
         var restored =
-                undo(undo(run(Planner.plan(CREATE, Facts.of(unlisted, ""))), listed), unlisted);
+                undo(undo(run(Planner.plan(CREATE, PlanFacts.of(unlisted, ""))), listed), unlisted);
         assertThat(restored.isDone()).isTrue();
         assertThat(script.requests())
                 .filteredOn(one -> !one.equals(read))
@@ -123,7 +123,7 @@ class CollectionKindTest {
     @Test
     void undoesAnEdit() {
         script.answers(LIST + "/web", OLD).answers(LIST + "/web", OLD.replace("old", "new"));
-        undo(run(Planner.plan(EDIT, Facts.of(listed, ""))), SampleKind.listed(unlisted, "new"));
+        undo(run(Planner.plan(EDIT, PlanFacts.of(listed, ""))), SampleKind.listed(unlisted, "new"));
         assertThat(script.requests())
                 .filteredOn(one -> one.startsWith("PUT"))
                 .satisfiesExactly(
@@ -134,7 +134,7 @@ class CollectionKindTest {
     @Test
     void overwritesNoConcurrentEdit() {
         script.answers(LIST + "/web", OLD.replace("old", "theirs"));
-        assertThat(run(Planner.plan(EDIT, Facts.of(listed, ""))).isDone()).isFalse();
+        assertThat(run(Planner.plan(EDIT, PlanFacts.of(listed, ""))).isDone()).isFalse();
         assertThat(script.requests()).isNotEmpty().allMatch(one -> one.startsWith("GET"));
     }
 

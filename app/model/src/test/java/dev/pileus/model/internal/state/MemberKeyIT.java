@@ -53,7 +53,7 @@ class MemberKeyIT {
                     .contains("core.metrics_address")
                     .filteredOn(key -> MemberKey.of(key).isEmpty())
                     .isEmpty();
-            assertThat(MemberSettings.own(server.config())).containsKey("cluster.https_address");
+            assertThat(MemberConfigs.own(server.config())).containsKey("cluster.https_address");
         }
     }
 }

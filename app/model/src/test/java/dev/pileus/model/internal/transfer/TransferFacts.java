@@ -6,7 +6,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
-import dev.pileus.model.internal.planning.Facts;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
 public final class TransferFacts {
     private TransferFacts() {}
 
-    public static Facts of(TransferRequest request, ClusterImage source, ClusterImage target) {
+    public static PlanFacts of(TransferRequest request, ClusterImage source, ClusterImage target) {
         var original = source.instance(request.instance()).orElseThrow();
         var survey =
                 new TransferSurvey(
@@ -30,10 +30,10 @@ public final class TransferFacts {
                         NetworkRules.NONE,
                         MemberUpload.DIRECT,
                         request.options());
-        return Facts.of(source, "").with(request, survey);
+        return PlanFacts.of(source, "").with(request, survey);
     }
 
-    public static Facts of(
+    public static PlanFacts of(
             VolumeTransferRequest request, ClusterImage source, ClusterImage target) {
         var wanted = request.volume();
         var fields =
@@ -50,7 +50,7 @@ public final class TransferFacts {
         var copy =
                 new VolumeCopy(
                         new VolumeReading(wanted.pool(), volume, List.of()), request.place());
-        return Facts.of(source, "")
+        return PlanFacts.of(source, "")
                 .with(
                         request,
                         new VolumeTransferRequest.Sending(

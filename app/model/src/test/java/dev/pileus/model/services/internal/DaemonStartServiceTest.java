@@ -3,7 +3,7 @@ package dev.pileus.model.services.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.state.Availability;
-import dev.pileus.model.internal.state.MemberSettings;
+import dev.pileus.model.internal.state.MemberConfigs;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.SafeToReboot.Answer;
@@ -31,7 +31,7 @@ class DaemonStartServiceTest {
     private static ClusterImage with(Scene scene, Map<String, String> settings) {
         var all = new HashMap<>(settings);
         all.putIfAbsent("cluster.https_address", "192.0.2.2:8443");
-        return Observations.add(scene.image(), new MemberSettings(Map.of("m2", all)));
+        return Observations.add(scene.image(), new MemberConfigs(Map.of("m2", all)));
     }
 
     private static Optional<State> state(ClusterImage image) {
@@ -116,7 +116,7 @@ class DaemonStartServiceTest {
         var image =
                 Observations.add(
                         scene.image(),
-                        new MemberSettings(
+                        new MemberConfigs(
                                 Map.of("m1", Map.of("cluster.https_address", "192.0.2.1:8443"))));
         assertThat(
                         HostServices.DAEMON_START

@@ -11,7 +11,7 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -41,7 +41,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
     }
 
     /// Reads for a backup, and records a failure to do so as a failed run.
-    public <T> T attempt(BackupRequest request, Function<Request, T> reader) {
+    public <T> T attempt(BackupRequest request, Function<PlanRequest, T> reader) {
         try {
             return reader.apply(request);
         } catch (ClientException | FailedException e) {

@@ -4,8 +4,8 @@ import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.FolderRequest;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -22,12 +22,12 @@ public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
     /// Returns nothing: a missing right or an absent member makes a backup incomplete, which is
     /// better than none.
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return Footprint.NONE;
     }
 
     /// Returns the facts for a run whose recording has begun.
-    public Facts recordedBy(RunRecorder begun, Facts read) {
+    public PlanFacts recordedBy(RunRecorder begun, PlanFacts read) {
         return read.with(this, draft(read).recordedBy(begun));
     }
 

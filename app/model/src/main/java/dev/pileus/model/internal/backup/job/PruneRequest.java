@@ -3,8 +3,8 @@ package dev.pileus.model.internal.backup.job;
 import dev.pileus.model.internal.backup.retention.PrunePlan;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.store.FolderRequest;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -24,7 +24,7 @@ public record PruneRequest(Path folder, RetentionPolicy retention)
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return Footprint.NONE;
     }
 

@@ -9,8 +9,8 @@ import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Identifying;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -96,7 +96,7 @@ public record RecordedBackupPlan(
                                 // The folder was read again to tell that state.
                                 ReadBack.current()
                                         .found(
-                                                Finding.holds(
+                                                ResultFinding.holds(
                                                         Phrase.of("backup.readback", stored.id())));
                             }
                             var remarks = new ArrayList<>(prune(progress));

@@ -7,8 +7,8 @@ import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.backup.store.FolderRequest;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
@@ -26,7 +26,7 @@ public record BackupProof(BackupLocation from, ProofRequest options)
     }
 
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return Footprint.of(Right.ADMINISTER, subject()).on(draft(facts).members());
     }
 

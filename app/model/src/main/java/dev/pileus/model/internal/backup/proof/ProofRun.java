@@ -11,8 +11,8 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
 import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.readback.Finding;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -76,7 +76,8 @@ final class ProofRun {
                 passed + started == trials.size()
                         && remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
         if (done) {
-            ReadBack.current().found(Finding.holds(Phrase.of("proof.readback", trials.size())));
+            ReadBack.current()
+                    .found(ResultFinding.holds(Phrase.of("proof.readback", trials.size())));
         }
         var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
         remarks.addFirst(

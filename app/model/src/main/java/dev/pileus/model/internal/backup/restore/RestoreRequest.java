@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.internal.backup.store.FolderRequest;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -41,7 +41,7 @@ public record RestoreRequest(
     /// Returns what the steps touch. An instance or volume that would be refused has none, and is
     /// left out.
     @Override
-    public Footprint touches(Facts facts) {
+    public Footprint touches(PlanFacts facts) {
         return draft(facts).footprint();
     }
 

@@ -1,16 +1,16 @@
 package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.List;
 
 /// A request about a backup folder. Its plan rests on files, so it is computed while they are read,
 /// and stays as it is when the cluster's state changes.
-public interface FolderRequest<P extends PlannedChange> extends Request, Need<P> {
+public interface FolderRequest<P extends PlannedChange> extends PlanRequest, Need<P> {
     /// The subject of the work that writes to a folder, of which one runs at a time.
     record Folder(String name) implements Subject {}
 
@@ -20,7 +20,7 @@ public interface FolderRequest<P extends PlannedChange> extends Request, Need<P>
     }
 
     @Override
-    default P draft(Facts facts) {
+    default P draft(PlanFacts facts) {
         return facts.get(this);
     }
 

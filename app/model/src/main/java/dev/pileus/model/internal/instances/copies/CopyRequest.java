@@ -2,10 +2,10 @@ package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -15,7 +15,7 @@ import java.util.List;
 /// A request that copies or replaces the root disk of one instance. The cached state has neither
 /// snapshots nor backups, so a request holds those that were read for it, and its run reads them
 /// again.
-public sealed interface CopyRequest extends Request {
+public sealed interface CopyRequest extends PlanRequest {
     InstanceKey instance();
 
     @Override
@@ -34,7 +34,7 @@ public sealed interface CopyRequest extends Request {
     }
 
     /// Returns the footprint of work on the instance's disk, on its member.
-    private static Footprint of(CopyRequest request, Right right, boolean stops, Facts facts) {
+    private static Footprint of(CopyRequest request, Right right, boolean stops, PlanFacts facts) {
         var subject = request.subject();
         return Footprint.of(right, subject)
                 .stopping(facts.image().instancesOf(subject), one -> stops && one.isUp())
@@ -49,14 +49,14 @@ public sealed interface CopyRequest extends Request {
     /// Publishes an instance or its snapshot.
     record Publish(InstanceKey instance, ImagePublication publication) implements CopyRequest {
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             var home = facts.image().definitions().home(instance.project(), "features.images");
             return Footprint.of(Right.CREATE, new Entity.Image(home, ""))
                     .and(of(this, Right.NONE, publication.snapshot().isEmpty(), facts));
         }
 
         @Override
-        public CopyPlan draft(Facts facts) {
+        public CopyPlan draft(PlanFacts facts) {
             return publication.plan(instance, facts.image(), facts.remote());
         }
     }
@@ -65,14 +65,14 @@ public sealed interface CopyRequest extends Request {
     record FromSnapshot(InstanceKey instance, SnapshotCopy copy, boolean starts)
             implements CopyRequest {
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return of(this, Right.NONE, false, facts)
                     .and(creating(instance.project(), copy.name(), starts))
                     .on(copy.target());
         }
 
         @Override
-        public CopyPlan draft(Facts facts) {
+        public CopyPlan draft(PlanFacts facts) {
             return copy.plan(instance, starts, facts.image(), facts.remote());
         }
     }
@@ -85,12 +85,12 @@ public sealed interface CopyRequest extends Request {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return of(this, Right.EDIT, true, facts);
         }
 
         @Override
-        public CopyPlan draft(Facts facts) {
+        public CopyPlan draft(PlanFacts facts) {
             return InstanceRebuild.plan(instance, source, snapshots, facts.image(), facts.remote());
         }
     }
@@ -98,12 +98,12 @@ public sealed interface CopyRequest extends Request {
     /// Moves an instance to another pool.
     record ToPool(InstanceKey instance, PoolMove move) implements CopyRequest {
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return of(this, Right.EDIT, true, facts);
         }
 
         @Override
-        public CopyPlan draft(Facts facts) {
+        public CopyPlan draft(PlanFacts facts) {
             return move.plan(instance, facts.image(), facts.remote());
         }
     }
@@ -111,14 +111,14 @@ public sealed interface CopyRequest extends Request {
     /// Moves an instance to another project.
     record ToProject(InstanceKey instance, ProjectMove move) implements CopyRequest {
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             boolean runs = facts.image().instance(instance).filter(Instance::isUp).isPresent();
             return of(this, Right.EDIT, true, facts)
                     .and(creating(move.project(), instance.name(), runs));
         }
 
         @Override
-        public CopyPlan draft(Facts facts) {
+        public CopyPlan draft(PlanFacts facts) {
             return move.plan(instance, facts.image(), facts.remote());
         }
     }

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.instances.iso;
 
-import dev.pileus.model.internal.planning.Facts;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
-import dev.pileus.model.internal.planning.Request;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A request about the installation media of virtual machines.
-public sealed interface IsoRequest extends Request {
+public sealed interface IsoRequest extends PlanRequest {
     @Override
     default List<Need<?>> needs(ClusterImage image) {
         return List.of();
@@ -27,12 +27,12 @@ public sealed interface IsoRequest extends Request {
     /// Uploads a file of this computer as a volume.
     record Upload(Entity.Volume subject, Path file) implements IsoRequest {
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return Footprint.of(Right.CREATE, subject).on(subject.location());
         }
 
         @Override
-        public IsoUploadPlan draft(Facts facts) {
+        public IsoUploadPlan draft(PlanFacts facts) {
             return IsoUploadPlan.of(subject, file, facts.image(), commands(facts));
         }
     }
@@ -45,17 +45,17 @@ public sealed interface IsoRequest extends Request {
         }
 
         @Override
-        public Footprint touches(Facts facts) {
+        public Footprint touches(PlanFacts facts) {
             return Footprint.of(Right.EDIT, subject());
         }
 
         @Override
-        public IsoEjectPlan draft(Facts facts) {
+        public IsoEjectPlan draft(PlanFacts facts) {
             return IsoEjectPlan.of(instance, device, facts.image(), commands(facts));
         }
     }
 
-    private static StockCommands commands(Facts facts) {
+    private static StockCommands commands(PlanFacts facts) {
         return new StockCommands(facts.image().server().product(), facts.remote());
     }
 }

@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.readback;
 
-import dev.pileus.model.internal.readback.Finding.Kind;
+import dev.pileus.model.internal.readback.ResultFinding.Kind;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -17,14 +17,17 @@ import java.util.function.Function;
 /// @param findings the most serious first
 /// @param postconditions those that were checked, with their baselines, to read them again
 /// @param completed the plan's own remarks
-public record Report(
-        List<Finding> findings, List<Postcondition> postconditions, List<Remark> completed)
+public record ResultReport(
+        List<ResultFinding> findings, List<Postcondition> postconditions, List<Remark> completed)
         implements Function<Messages, String> {
     private static final int MOST_CONFIRMED = 3;
 
-    public Report {
+    public ResultReport {
         findings =
-                findings.stream().distinct().sorted(Comparator.comparing(Finding::kind)).toList();
+                findings.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(ResultFinding::kind))
+                        .toList();
         postconditions = List.copyOf(postconditions);
         completed = List.copyOf(completed);
     }
@@ -39,9 +42,9 @@ public record Report(
 
     /// Returns the report in an outcome's remarks; empty if the plan was refused, has failed, or
     /// states no expected result.
-    public static Optional<Report> in(List<Remark> remarks) {
+    public static Optional<ResultReport> in(List<Remark> remarks) {
         for (var remark : remarks) {
-            if (remark.headline() instanceof Phrase.Told(Report report)) {
+            if (remark.headline() instanceof Phrase.Told(ResultReport report)) {
                 return Optional.of(report);
             }
         }
@@ -59,13 +62,13 @@ public record Report(
         return verdict() == Verdict.AS_PLANNED;
     }
 
-    public List<Finding> of(Kind kind) {
+    public List<ResultFinding> of(Kind kind) {
         return findings.stream().filter(finding -> finding.kind() == kind).toList();
     }
 
     /// Returns the findings that keep the plan from being done, the differences first.
-    public List<Finding> problems() {
-        return findings.stream().filter(Finding::isProblem).toList();
+    public List<ResultFinding> problems() {
+        return findings.stream().filter(ResultFinding::isProblem).toList();
     }
 
     /// Formats the verdict.
@@ -81,7 +84,7 @@ public record Report(
     /// Returns the remarks of a plan that has completed its steps. A problem comes first, and
     /// replaces the plan's own message of success.
     public List<Remark> remarks() {
-        var notes = of(Kind.NOTED).stream().map(Finding::text).toList();
+        var notes = of(Kind.NOTED).stream().map(ResultFinding::text).toList();
         var remarks = new ArrayList<Remark>();
         if (isAsPlanned()) {
             remarks.addAll(completed);
@@ -123,7 +126,7 @@ public record Report(
     }
 
     private Phrase confirmed() {
-        return brief(of(Kind.HOLDS).stream().map(Finding::text).toList());
+        return brief(of(Kind.HOLDS).stream().map(ResultFinding::text).toList());
     }
 
     /// Joins the first few distinct sentences, and counts the others.

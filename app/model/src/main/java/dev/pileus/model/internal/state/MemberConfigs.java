@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The server settings that each member has for itself, from its newest answer to a ping.
-public record MemberSettings(Map<String, Map<String, String>> byMember) {
+public record MemberConfigs(Map<String, Map<String, String>> byMember) {
     /// The key that every member has. An answer without it hides the settings.
     private static final String ALWAYS_SET = "cluster.https_address";
 
-    public MemberSettings {
+    public MemberConfigs {
         byMember = Map.copyOf(byMember);
     }
 
     /// Returns the settings of a member; empty if they were not read, or are hidden.
     public static Optional<Map<String, String>> of(ClusterImage image, String member) {
         return Observations.of(image)
-                .get(MemberSettings.class)
+                .get(MemberConfigs.class)
                 .map(all -> all.byMember.get(member))
                 .filter(config -> config.containsKey(ALWAYS_SET));
     }

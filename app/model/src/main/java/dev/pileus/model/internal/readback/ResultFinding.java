@@ -9,7 +9,7 @@ import dev.pileus.model.text.Tone;
 /// @param text what was found; for a difference, with the expected and the actual value
 /// @param detail the remedy for a difference, or why the result is not confirmed; may be empty
 /// @param open whether the postcondition is read again, until its timeout makes this finding final
-public record Finding(Kind kind, Phrase text, Phrase detail, boolean open) {
+public record ResultFinding(Kind kind, Phrase text, Phrase detail, boolean open) {
     private static final Phrase NONE = Phrase.verbatim("");
 
     /// The kinds of findings, the most serious first.
@@ -29,29 +29,29 @@ public record Finding(Kind kind, Phrase text, Phrase detail, boolean open) {
     }
 
     /// Returns the finding that a result holds, in the words of [Postcondition#expected].
-    public static Finding holds() {
+    public static ResultFinding holds() {
         return holds(NONE);
     }
 
-    public static Finding holds(Phrase text) {
-        return new Finding(Kind.HOLDS, text, NONE, false);
+    public static ResultFinding holds(Phrase text) {
+        return new ResultFinding(Kind.HOLDS, text, NONE, false);
     }
 
-    public static Finding noted(Phrase text) {
-        return new Finding(Kind.NOTED, text, NONE, false);
+    public static ResultFinding noted(Phrase text) {
+        return new ResultFinding(Kind.NOTED, text, NONE, false);
     }
 
-    public static Finding differs(Phrase text, Phrase remedy) {
-        return new Finding(Kind.DIFFERS, text, remedy, false);
+    public static ResultFinding differs(Phrase text, Phrase remedy) {
+        return new ResultFinding(Kind.DIFFERS, text, remedy, false);
     }
 
-    public static Finding notConfirmed(Phrase text, Phrase reason) {
-        return new Finding(Kind.NOT_CONFIRMED, text, reason, false);
+    public static ResultFinding notConfirmed(Phrase text, Phrase reason) {
+        return new ResultFinding(Kind.NOT_CONFIRMED, text, reason, false);
     }
 
     /// Returns this finding as one that may still change, such as an address that is not yet there.
-    public Finding soFar() {
-        return new Finding(kind, text, detail, true);
+    public ResultFinding soFar() {
+        return new ResultFinding(kind, text, detail, true);
     }
 
     /// Returns whether the plan does not count as done because of this finding.
@@ -63,7 +63,7 @@ public record Finding(Kind kind, Phrase text, Phrase detail, boolean open) {
         return new Remark(kind.tone, text, detail);
     }
 
-    Finding orText(Phrase expected) {
-        return text.equals(NONE) ? new Finding(kind, expected, detail, open) : this;
+    ResultFinding orText(Phrase expected) {
+        return text.equals(NONE) ? new ResultFinding(kind, expected, detail, open) : this;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// A change that the user wants: a record of names and values, which a plan file can hold. It has
 /// no default methods, so that every kind decides each question. None of them asks a server.
-public interface Request {
+public interface PlanRequest {
     /// Returns what the request changes or creates.
     Subject subject();
 
@@ -15,10 +15,10 @@ public interface Request {
     List<Need<?>> needs(ClusterImage image);
 
     /// Returns what any step touches. [Planner] derives all guards from it.
-    Footprint touches(Facts facts);
+    Footprint touches(PlanFacts facts);
 
     /// Computes the plan without guards. For previews only; run the result of [Planner#plan].
-    PlannedChange draft(Facts facts);
+    PlannedChange draft(PlanFacts facts);
 
     /// Returns whether a new plan after a failure holds only what is left to do. Otherwise a retry
     /// must run the first plan again and skip its completed steps.

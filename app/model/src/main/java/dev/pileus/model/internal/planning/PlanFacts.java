@@ -9,13 +9,13 @@ import java.util.Optional;
 ///
 /// @param remote the cluster's name in the stock client; may be empty
 /// @param values what each need has read
-public record Facts(ClusterImage image, String remote, Map<Need<?>, Object> values) {
-    public Facts {
+public record PlanFacts(ClusterImage image, String remote, Map<Need<?>, Object> values) {
+    public PlanFacts {
         values = Map.copyOf(values);
     }
 
-    public static Facts of(ClusterImage image, String remote) {
-        return new Facts(image, remote, Map.of());
+    public static PlanFacts of(ClusterImage image, String remote) {
+        return new PlanFacts(image, remote, Map.of());
     }
 
     /// Returns the value of a need.
@@ -30,14 +30,14 @@ public record Facts(ClusterImage image, String remote, Map<Need<?>, Object> valu
         return Optional.ofNullable((T) values.get(need));
     }
 
-    public <T> Facts with(Need<T> need, T value) {
+    public <T> PlanFacts with(Need<T> need, T value) {
         var all = new HashMap<>(values);
         all.put(need, value);
-        return new Facts(image, remote, all);
+        return new PlanFacts(image, remote, all);
     }
 
     /// Returns the same values with another state of the cluster.
-    public Facts at(ClusterImage now) {
-        return new Facts(now, remote, values);
+    public PlanFacts at(ClusterImage now) {
+        return new PlanFacts(now, remote, values);
     }
 }
