@@ -106,13 +106,9 @@ final class CloudNodes {
 
     /// Wraps content in a pane that is as high as the content, up to a limit in pixels.
     static ScrollPane scrolling(Region content, double limit) {
-        var scroll = new ScrollPane(content);
-        scroll.getStyleClass().add("dialog-scroll");
-        scroll.setFitToWidth(true);
+        var scroll = ShellWindow.DialogScroll.around(content);
         scroll.setFocusTraversable(false);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setMaxHeight(limit);
-        ShellWindow.DialogScroll.fit(scroll);
         return scroll;
     }
 

@@ -11,7 +11,6 @@ import dev.pileus.model.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 
 /// Draws each member's database role before and after the edited voter and stand-by limits apply.
@@ -36,12 +35,7 @@ final class RoleGrid {
         if (forecast.members().isEmpty()) {
             return List.of();
         }
-        var grid = new GridPane(12, 9);
-        for (int percent : WIDTHS) {
-            var column = new ColumnConstraints();
-            column.setPercentWidth(percent);
-            grid.getColumnConstraints().add(column);
-        }
+        var grid = Widgets.divided(new GridPane(12, 9), WIDTHS);
         grid.addRow(
                 0,
                 Widgets.uncut(messages.text("settings.roles.member"), "settings-column"),

@@ -11,14 +11,10 @@ import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.TraversalDirection;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
-import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -70,18 +66,7 @@ final class SettingField {
                     ? new PasswordField()
                     : new TextField();
         }
-        var area = new TextArea();
-        area.setPrefRowCount(3);
-        area.getStyleClass().add("mono");
-        area.addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                pressed -> {
-                    if (pressed.getCode() == KeyCode.TAB && !pressed.isShiftDown()) {
-                        pressed.consume();
-                        area.requestFocusTraversal(TraversalDirection.NEXT);
-                    }
-                });
-        return area;
+        return Widgets.lines(3);
     }
 
     /// Returns the field as a row for a topic tab such as Database, with the key's name beside the

@@ -48,10 +48,8 @@ final class SettingsForm {
     }
 
     Node node() {
-        var scroll = new ScrollPane(page);
-        scroll.setFitToWidth(true);
+        var scroll = Widgets.scrolled(page, "settings-scroll");
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scroll.getStyleClass().add("settings-scroll");
         return scroll;
     }
 

@@ -14,7 +14,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Shows the draft of a [ConfigEditor], in the inspector or in a dialog that fills the window.
@@ -32,7 +31,7 @@ final class ConfigPage {
     private final YamlArea theirs = new YamlArea("");
     private final VBox other;
     private final SplitPane versions = new SplitPane();
-    private final Label remark = new Label();
+    private final Label remark = Widgets.uncut("");
 
     private final CheckBox agreement = new CheckBox();
     private final Button apply = new Button();
@@ -89,8 +88,6 @@ final class ConfigPage {
         theirs.setEditable(false);
         other.setId(prefix + "other");
         remark.setId(prefix + "remark");
-        remark.setWrapText(true);
-        remark.setMinHeight(Region.USE_PREF_SIZE);
 
         agreement.setId(prefix + "agreement");
         agreement.setWrapText(true);

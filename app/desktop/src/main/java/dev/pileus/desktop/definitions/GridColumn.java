@@ -5,7 +5,6 @@ import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.text.Messages;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 
 /// Draws the header of a column of a [MemberGrid], and gives the header and the fields the same
@@ -14,7 +13,6 @@ final class GridColumn {
     private static final double SWITCH_WIDTH = 56;
     private static final double LEAST_WIDTH = 60;
     private static final double INPUT_HEIGHT = 30;
-    private static final double TOOLTIP_WIDTH = 420;
 
     /// The width in pixels of one character in a column header, with room for wide fonts.
     private static final double CHARACTER = 6.4;
@@ -36,17 +34,11 @@ final class GridColumn {
         head.setId("head-" + id(column));
         var usual =
                 column.usual().isEmpty() ? "" : messages.text("definitions.usual", column.usual());
-        head.setTooltip(tooltip((column.key() + "\n" + column.summary() + "\n" + usual).strip()));
+        head.setTooltip(
+                Widgets.tooltip((column.key() + "\n" + column.summary() + "\n" + usual).strip()));
         size(head, column);
         head.setMinHeight(0);
         return head;
-    }
-
-    static Tooltip tooltip(String text) {
-        var tooltip = new Tooltip(text);
-        tooltip.setWrapText(true);
-        tooltip.setMaxWidth(TOOLTIP_WIDTH);
-        return tooltip;
     }
 
     static void size(Region node, ConfigOption column) {

@@ -163,7 +163,7 @@ final class SettingPicker {
             setTooltip(
                     option.map(ConfigOption::summary)
                             .filter(text -> !text.isEmpty())
-                            .map(GridColumn::tooltip)
+                            .map(Widgets::tooltip)
                             .orElse(null));
             setGraphic(row == null ? null : option.map(this::line).orElseGet(() -> title(row)));
         }

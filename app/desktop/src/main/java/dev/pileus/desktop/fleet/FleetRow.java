@@ -18,7 +18,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.Ikon;
@@ -108,12 +107,7 @@ final class FleetRow {
     }
 
     private static GridPane line(Stream<Label> cells) {
-        var line = Widgets.styled(new GridPane(10, 0), "fleet-row");
-        for (int percent : WIDTHS) {
-            var column = new ColumnConstraints();
-            column.setPercentWidth(percent);
-            line.getColumnConstraints().add(column);
-        }
+        var line = Widgets.divided(Widgets.styled(new GridPane(10, 0), "fleet-row"), WIDTHS);
         line.addRow(0, cells.toArray(Node[]::new));
         return line;
     }

@@ -15,7 +15,6 @@ import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -143,12 +142,7 @@ final class CapacityTable {
     }
 
     private static Node line(Node... cells) {
-        var line = new GridPane(14, 0);
-        for (int percent : COLUMNS) {
-            var column = new ColumnConstraints();
-            column.setPercentWidth(percent);
-            line.getColumnConstraints().add(column);
-        }
+        var line = Widgets.divided(new GridPane(14, 0), COLUMNS);
         line.addRow(0, cells);
         Stream.of(cells)
                 .forEach(cell -> {

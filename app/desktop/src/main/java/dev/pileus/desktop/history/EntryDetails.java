@@ -11,12 +11,11 @@ import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -59,19 +58,19 @@ final class EntryDetails {
         node.setVvalue(0);
         body.getChildren().clear();
         selected.ifPresent(entry -> {
-            body.getChildren().addAll(heading(entry), wrapped(facts(entry), "history-quiet"));
+            body.getChildren().addAll(heading(entry), Widgets.uncut(facts(entry), "history-quiet"));
             if (!WorkEntries.settings(entry).isEmpty()) {
                 body.getChildren().add(values(entry));
                 return;
             }
             for (var line : EntryTexts.lines(entry)) {
-                body.getChildren().add(wrapped(messages.text(line), "history-sentence"));
+                body.getChildren().add(Widgets.uncut(messages.text(line), "history-sentence"));
             }
         });
     }
 
     private Node heading(RecordedEntry entry) {
-        var title = wrapped(messages.text(EntryTexts.title(entry)), "verdict-title");
+        var title = Widgets.uncut(messages.text(EntryTexts.title(entry)), "verdict-title");
         Widgets.stretch(title);
         var heading = Widgets.row(12, title);
         history.map()
@@ -118,18 +117,15 @@ final class EntryDetails {
     }
 
     private Node values(RecordedEntry entry) {
-        var grid = new GridPane(16, 6);
+        var grid = Widgets.divided(new GridPane(16, 6), Collections.nCopies(3, 100 / 3.0));
         for (var column : new String[] {"key", "before", "after"}) {
-            var third = new ColumnConstraints();
-            third.setPercentWidth(100 / 3.0);
-            grid.getColumnConstraints().add(third);
             grid.addRow(0, label(messages.text("history.details." + column), "history-heading"));
         }
         for (var change : entry.changes()) {
             int row = grid.getRowCount();
-            grid.add(wrapped(change.key(), "history-sentence"), 0, row);
+            grid.add(Widgets.uncut(change.key(), "history-sentence"), 0, row);
             if (change.hidden()) {
-                var hidden = wrapped(messages.text("history.details.hidden"), "quiet-text");
+                var hidden = Widgets.uncut(messages.text("history.details.hidden"), "quiet-text");
                 grid.add(hidden, 1, row, 2, 1);
             } else {
                 grid.add(value(change.before()), 1, row);
@@ -140,15 +136,8 @@ final class EntryDetails {
     }
 
     private Node value(String value) {
-        return wrapped(
+        return Widgets.uncut(
                 messages.text(EntryTexts.value(value)),
                 value.isEmpty() ? "quiet-text" : "history-sentence");
-    }
-
-    private static Label wrapped(String text, String style) {
-        var label = label(text, style);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        return label;
     }
 }

@@ -36,7 +36,7 @@ final class HistoryPage {
     private final Messages messages;
     private final HistoryPager pager = new HistoryPager();
     private final Label status = label("", "quiet-text");
-    private final Label caution = label("", "table-caution");
+    private final Label caution = Widgets.uncut("", "table-caution");
     private final MenuItem turn = new MenuItem();
     private final ListView<RecordedEntry> list = new ListView<>();
     private final Button older = new Button();
@@ -54,8 +54,7 @@ final class HistoryPage {
         filters = new HistoryFilterBar(view.filter(), messages, lifetime, list::requestFocus);
         details = new EntryDetails(history, messages);
         reader = history.reader(lifetime, this::show, this::showFault);
-        caution.setWrapText(true);
-        caution.setMinHeight(Region.USE_PREF_SIZE);
+
         caution.managedProperty().bind(caution.visibleProperty());
         root.setId("history");
         root.setMinSize(0, 0);
@@ -105,9 +104,7 @@ final class HistoryPage {
     }
 
     private MenuItem item(String key, Runnable run) {
-        var item = new MenuItem(messages.text(key));
-        item.setOnAction(_ -> run.run());
-        return item;
+        return Widgets.item(messages.text(key), run);
     }
 
     private Node card() {
@@ -194,8 +191,7 @@ final class HistoryPage {
     }
 
     private void placeholder(Phrase text) {
-        var detail = label(messages.text(text), "empty-detail");
-        detail.setWrapText(true);
+        var detail = Widgets.wrapped(messages.text(text), "empty-detail");
         var box = new VBox(Icons.of(MaterialDesignH.HISTORY), detail);
         box.getStyleClass().add("empty");
         list.setPlaceholder(box);

@@ -104,8 +104,7 @@ public final class RecentChanges implements Content {
     }
 
     private static void say(GridPane rows, String text) {
-        var label = Widgets.label(text, "quiet-text");
-        label.setWrapText(true);
+        var label = Widgets.wrapped(text, "quiet-text");
         rows.getChildren().clear();
         rows.add(label, 0, 0, 3, 1);
     }

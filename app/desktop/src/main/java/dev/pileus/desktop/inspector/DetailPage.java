@@ -21,7 +21,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -35,10 +34,7 @@ public final class DetailPage {
     public static Node of(Node... content) {
         var page = new VBox(12, content);
         page.getStyleClass().add("inspector-page");
-        var scroll = new ScrollPane(page);
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().add("inspector-scroll");
-        return scroll;
+        return Widgets.scrolled(page, "inspector-scroll");
     }
 
     /// Returns a list that is loaded in the background, at once and whenever `cause` changes. If

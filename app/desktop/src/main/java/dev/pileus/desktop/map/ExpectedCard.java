@@ -29,8 +29,7 @@ final class ExpectedCard extends VBox {
         var entity = new Entity.ExpectedMember(member.name());
         var name = Widgets.label(member.name(), "member-name");
         var left = Widgets.label(texts.timeLeft(member), "member-address");
-        var state = Widgets.label(texts.state(member, image), "expected-state");
-        state.setWrapText(true);
+        var state = Widgets.wrapped(texts.state(member, image), "expected-state");
         var heading = Widgets.row(8, name, Widgets.gap(), left);
         var buttons = new FlowPane(10, 0);
         var offers = actions.offeredFor(entity);

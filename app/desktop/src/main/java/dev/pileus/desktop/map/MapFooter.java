@@ -21,7 +21,7 @@ final class MapFooter extends HBox {
 
     private final HBox legend = Widgets.row(12);
     private final Label remark = new Label();
-    private final Tooltip wholeRemark = new Tooltip();
+    private final Tooltip wholeRemark = Widgets.tooltip("");
     private final Label broken;
     private final ToggleButton whatIf;
 
@@ -40,8 +40,7 @@ final class MapFooter extends HBox {
                         broken);
         remark.setId("map-remark");
         remark.setTooltip(wholeRemark);
-        wholeRemark.setWrapText(true);
-        wholeRemark.setMaxWidth(420);
+
         wholeRemark.textProperty().bind(remark.textProperty());
         whatIf = new ToggleButton(messages.text("inspector.fails"));
         whatIf.setId("map-what-if");

@@ -159,9 +159,7 @@ final class MemberCard extends Pane {
             return;
         }
         needed.setTooltip(new Tooltip(texts.needed()));
-        fullText = new Tooltip();
-        fullText.setWrapText(true);
-        fullText.setMaxWidth(420);
+        fullText = Widgets.tooltip("");
         fullText.textProperty().bind(accessibleTextProperty());
         Tooltip.install(status, fullText);
         Tooltip.install(name, fullText);

@@ -43,7 +43,7 @@ final class ScriptletPane {
     private final TrialPane trial;
     private final ScriptletArea area;
     private final VirtualizedScrollPane<ScriptletArea> scroll;
-    private final Label problem = new Label();
+    private final Label problem = Widgets.uncut("", "config-fault");
     private final Button remove = new Button();
     private final LatestTask<Checked, Checked> checks;
     private final PauseTransition pause = new PauseTransition(PAUSE);
@@ -94,9 +94,7 @@ final class ScriptletPane {
         var box = new StackPane(scroll);
         box.getStyleClass().add("scriptlet-box");
         problem.setId("placement-problem");
-        problem.getStyleClass().add("config-fault");
-        problem.setWrapText(true);
-        problem.setMinHeight(Region.USE_PREF_SIZE);
+
         Widgets.show(problem, false);
         var pane = new VBox(12, new VBox(6, header(), box, problem), trial.node());
         pane.setId("placement");

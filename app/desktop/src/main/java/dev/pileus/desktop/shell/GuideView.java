@@ -4,12 +4,12 @@ import dev.pileus.base.internal.PackagedText;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.GuidePage;
 import dev.pileus.model.text.Messages;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
@@ -66,10 +66,9 @@ final class GuideView extends VBox {
         for (var row : rows) {
             grid.addRow(grid.getRowCount(), row.stream().map(this::flow).toArray(Node[]::new));
         }
-        for (int index = 0; index < rows.getFirst().size(); index++) {
-            var column = new ColumnConstraints();
-            column.setPercentWidth(100.0 / rows.getFirst().size());
-            grid.getColumnConstraints().add(column);
+        int columns = rows.getFirst().size();
+        Widgets.divided(grid, Collections.nCopies(columns, 100.0 / columns));
+        for (int index = 0; index < columns; index++) {
             grid.getChildren().get(index).getStyleClass().add("guide-titles");
         }
         return grid;

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Workstation;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ final class MacMenuBar {
         }
         for (var entry : clusters.offered()) {
             var mark = entry.mark().map(pill -> " · " + messages.text(pill.text())).orElse("");
-            var item = item(entry.name() + mark, () -> clusters.pick(entry));
+            var item = Widgets.item(entry.name() + mark, () -> clusters.pick(entry));
             item.setDisable(
                     clusters.open().get().filter(open -> open.id().equals(entry.id())).isPresent());
             items.add(item);
@@ -112,12 +113,12 @@ final class MacMenuBar {
     }
 
     private List<MenuItem> edit(Messages messages) {
-        var undo = item(messages.text("shell.menu.undo"), keys::undoes);
+        var undo = Widgets.item(messages.text("shell.menu.undo"), keys::undoes);
         undo.setDisable(
                 shell.notices().stream()
                         .flatMap(notice -> notice.choices().stream())
                         .noneMatch(choice -> choice.role() == WindowNotice.Choice.Role.UNDO));
-        var search = item(messages.text("shell.search"), keys::searches);
+        var search = Widgets.item(messages.text("shell.search"), keys::searches);
         search.setAccelerator(Workstation.MAC.shortcut("K"));
         return List.of(undo, search);
     }
@@ -127,7 +128,7 @@ final class MacMenuBar {
         if (shell.clusters().open().get().isPresent()) {
             for (var view : shell.views().entries()) {
                 int index = items.size();
-                var item = item(messages.text(view.title()), () -> keys.showsView(index));
+                var item = Widgets.item(messages.text(view.title()), () -> keys.showsView(index));
                 if (index < NUMBERED_VIEWS) {
                     item.setAccelerator(Workstation.MAC.shortcut(String.valueOf(index + 1)));
                 }
@@ -160,12 +161,6 @@ final class MacMenuBar {
     private static MenuItem placeholder(Messages messages) {
         var item = new MenuItem(messages.text("shell.menu.empty"));
         item.setDisable(true);
-        return item;
-    }
-
-    private static MenuItem item(String text, Runnable run) {
-        var item = new MenuItem(text);
-        item.setOnAction(_ -> run.run());
         return item;
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
@@ -52,10 +53,7 @@ final class SettingsMenu {
     }
 
     private MenuItem help(String id, String key, Content dialog) {
-        var item = new MenuItem(messages.text(key));
-        item.setId(id);
-        item.setOnAction(_ -> shell.dialog().set(Optional.of(dialog)));
-        return item;
+        return Widgets.item(id, messages.text(key), () -> shell.dialog().set(Optional.of(dialog)));
     }
 
     private MenuItem version() {

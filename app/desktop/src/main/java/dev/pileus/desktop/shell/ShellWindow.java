@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Swatch;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Objects;
@@ -174,10 +175,8 @@ public final class ShellWindow {
 
         /// Returns a fitted scroll pane for the body of a dialog.
         public static ScrollPane around(Region body) {
-            var scroll = new ScrollPane(body);
-            scroll.setFitToWidth(true);
+            var scroll = Widgets.scrolled(body, "dialog-scroll");
             scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-            scroll.getStyleClass().add("dialog-scroll");
             fit(scroll);
             return scroll;
         }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.Tooltip;
 
 /// Fits the status labels into the top bar by switching them to their brief texts, one by one.
 final class StatusPills {
@@ -90,10 +89,7 @@ final class StatusPills {
         label.setContentDisplay(brief ? ContentDisplay.LEFT : ContentDisplay.TEXT_ONLY);
         label.setAccessibleText(full);
         if (label.getTooltip() == null) {
-            var tooltip = new Tooltip();
-            tooltip.setWrapText(true);
-            tooltip.setMaxWidth(420);
-            label.setTooltip(tooltip);
+            label.setTooltip(Widgets.tooltip(""));
         }
         label.getTooltip().setText(brief ? full + "\n" + hint : hint);
         ToneStyle.paint(label, pill.tone());

@@ -139,10 +139,11 @@ final class TopBarController {
     }
 
     private MenuItem projectItem(String name) {
-        var item = new MenuItem(projectName(name));
-        item.setMnemonicParsing(false);
-        item.setId("project-" + name);
-        item.setOnAction(_ -> shell.projects().chosen().set(name));
+        var item =
+                Widgets.item(
+                        "project-" + name,
+                        projectName(name),
+                        () -> shell.projects().chosen().set(name));
         return item;
     }
 

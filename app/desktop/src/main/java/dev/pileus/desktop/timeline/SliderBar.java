@@ -14,9 +14,7 @@ import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -101,9 +99,8 @@ final class SliderBar extends VBox {
         range.setMinWidth(USE_PREF_SIZE);
         range.setAccessibleHelp(messages.text("timeline.range"));
         for (var one : Range.values()) {
-            var item = new MenuItem(messages.text(one.title()));
-            item.setOnAction(_ -> state.range.set(one));
-            range.getItems().add(item);
+            range.getItems()
+                    .add(Widgets.item(messages.text(one.title()), () -> state.range.set(one)));
         }
         HBox.setHgrow(track, Priority.ALWAYS);
         var row = new HBox(10, track, note, range);
@@ -149,9 +146,7 @@ final class SliderBar extends VBox {
                         ? title.getText() + "\n" + since.getText()
                         : messages.text("timeline.slider.live"));
         if (shown.isPresent() && since.getTooltip() == null) {
-            var whole = new Tooltip();
-            whole.setWrapText(true);
-            whole.setMaxWidth(420);
+            var whole = Widgets.tooltip("");
             whole.textProperty().bind(since.textProperty());
             since.setTooltip(whole);
         }

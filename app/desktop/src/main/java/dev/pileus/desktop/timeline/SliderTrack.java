@@ -227,9 +227,7 @@ final class SliderTrack extends Pane {
             return;
         }
         if (hint == null) {
-            hint = new Tooltip();
-            hint.setWrapText(true);
-            hint.setMaxWidth(420);
+            hint = Widgets.tooltip("");
             hint.setAnchorLocation(AnchorLocation.WINDOW_BOTTOM_LEFT);
         }
         hint.setText(part.get().getAccessibleText());

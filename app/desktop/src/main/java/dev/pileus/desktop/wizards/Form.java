@@ -21,16 +21,12 @@ import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.TraversalDirection;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
-import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -235,18 +231,8 @@ public final class Form {
 
     /// Adds a monospaced text area in which Tab moves the focus.
     public Form lines(String id, StringProperty value, int rows) {
-        var area = new TextArea();
-        area.setPrefRowCount(rows);
+        var area = Widgets.lines(rows);
         area.setMinHeight(48);
-        area.addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                key -> {
-                    if (key.getCode() == KeyCode.TAB && !key.isShiftDown()) {
-                        key.consume();
-                        area.requestFocusTraversal(TraversalDirection.NEXT);
-                    }
-                });
-        area.getStyleClass().add("mono");
         return field(id, area, value);
     }
 
@@ -297,6 +283,13 @@ public final class Form {
                 },
                 causes);
         return add(label);
+    }
+
+    /// Adds the error that the input has, if any; see [#note(Supplier, ObservableValue...)].
+    public Form fault(Supplier<Optional<Phrase>> fault, ObservableValue<?>... causes) {
+        return note(
+                () -> fault.get().map(text -> new Note(Tone.DANGER, text)).orElse(Note.NONE),
+                causes);
     }
 
     /// Adds content that is recomputed whenever one of the observable `causes` changes, and hidden

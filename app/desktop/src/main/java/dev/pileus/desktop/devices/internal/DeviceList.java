@@ -17,7 +17,6 @@ import java.util.function.BiConsumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
@@ -51,10 +50,15 @@ record DeviceList(
         add.setId("device-add");
         add.setDisable(!editable);
         for (var kind : DeviceDraft.addable(form())) {
-            var item = new MenuItem(messages.text(kind.title()));
-            item.setId("device-add-" + kind.id());
-            item.setOnAction(_ -> ask.accept(Optional.empty(), DeviceDraft.fresh(form(), kind)));
-            add.getItems().add(item);
+            add.getItems()
+                    .add(
+                            Widgets.item(
+                                    "device-add-" + kind.id(),
+                                    messages.text(kind.title()),
+                                    () ->
+                                            ask.accept(
+                                                    Optional.empty(),
+                                                    DeviceDraft.fresh(form(), kind))));
         }
         return Widgets.styled(
                 Widgets.row(

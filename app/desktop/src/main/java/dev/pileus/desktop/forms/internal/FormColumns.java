@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.HPos;
 import javafx.scene.Node;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 
 /// The five columns in which the rows of a form line up.
@@ -17,12 +16,7 @@ public final class FormColumns {
 
     /// Returns a row of name, value, origin, effect and action, or the first of them.
     public static GridPane row(Node... cells) {
-        var row = Widgets.styled(new GridPane(14, 4), "form-row");
-        for (int percent : PERCENT) {
-            var column = new ColumnConstraints();
-            column.setPercentWidth(percent);
-            row.getColumnConstraints().add(column);
-        }
+        var row = Widgets.divided(Widgets.styled(new GridPane(14, 4), "form-row"), PERCENT);
         row.getColumnConstraints().getLast().setHalignment(HPos.RIGHT);
         row.addRow(0, cells);
         return row;

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -167,10 +166,7 @@ final class FormPane {
     }
 
     private static Node scrolled(VBox body) {
-        var scroll =
-                Widgets.styled(new ScrollPane(Widgets.styled(body, "form-body")), "form-scroll");
         body.setMinWidth(0);
-        scroll.setFitToWidth(true);
-        return scroll;
+        return Widgets.scrolled(Widgets.styled(body, "form-body"), "form-scroll");
     }
 }

@@ -76,11 +76,8 @@ record ProfileList(FormEditor editor) implements Content {
     }
 
     private MenuItem item(String name) {
-        var item = new MenuItem(name);
-        item.setId("form-profile-add-" + name);
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> change(names -> names.add(name)));
-        return item;
+        return Widgets.item(
+                "form-profile-add-" + name, name, () -> change(names -> names.add(name)));
     }
 
     private void change(Consumer<List<String>> edit) {

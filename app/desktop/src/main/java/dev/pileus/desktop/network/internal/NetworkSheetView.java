@@ -14,7 +14,6 @@ import javafx.geometry.HPos;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
@@ -57,9 +56,7 @@ final class NetworkSheetView {
                 page.getChildren()
                         .addFirst(
                                 Widgets.row(0, Widgets.gap(), link("network-add-" + id, action))));
-        var scroll = new ScrollPane(page);
-        scroll.setFitToWidth(true);
-        return scroll;
+        return Widgets.scrolled(page);
     }
 
     void show(NetworkSheet newest) {

@@ -18,7 +18,6 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.layout.FlowPane;
@@ -105,9 +104,7 @@ final class ScreenToolbar {
     }
 
     private void offer(String name, int key, Integer... modifiers) {
-        var item = new MenuItem(name);
-        item.setOnAction(_ -> send(Keystroke.of(key, modifiers)));
-        keys.getItems().add(item);
+        keys.getItems().add(Widgets.item(name, () -> send(Keystroke.of(key, modifiers))));
     }
 
     private void send(Keystroke stroke) {

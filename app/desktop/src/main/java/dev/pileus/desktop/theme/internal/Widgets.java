@@ -1,16 +1,26 @@
 package dev.pileus.desktop.theme.internal;
 
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -61,6 +71,60 @@ public final class Widgets {
         var link = styled(button(id, text, action), "link");
         link.setMinWidth(Region.USE_PREF_SIZE);
         return link;
+    }
+
+    /// Creates a menu item with mnemonic parsing off, so that an underscore is displayed.
+    public static MenuItem item(String id, String text, Runnable action) {
+        var item = item(text, action);
+        item.setId(id);
+        return item;
+    }
+
+    public static MenuItem item(String text, Runnable action) {
+        var item = new MenuItem(text);
+        item.setMnemonicParsing(false);
+        item.setOnAction(_ -> action.run());
+        return item;
+    }
+
+    /// Creates a tooltip that wraps.
+    public static Tooltip tooltip(String text) {
+        var tooltip = new Tooltip(text);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(420);
+        return tooltip;
+    }
+
+    /// Creates a monospaced text area in which Tab moves the focus.
+    public static TextArea lines(int rows) {
+        var area = styled(new TextArea(), "mono");
+        area.setPrefRowCount(rows);
+        area.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                key -> {
+                    if (key.getCode() == KeyCode.TAB && !key.isShiftDown()) {
+                        key.consume();
+                        area.requestFocusTraversal(TraversalDirection.NEXT);
+                    }
+                });
+        return area;
+    }
+
+    /// Wraps content in a scroll pane whose width it takes.
+    public static ScrollPane scrolled(Node content, String... styleClasses) {
+        var scroll = styled(new ScrollPane(content), styleClasses);
+        scroll.setFitToWidth(true);
+        return scroll;
+    }
+
+    /// Gives a grid one column for each share of its width, in percent, and returns it.
+    public static GridPane divided(GridPane grid, List<? extends Number> percents) {
+        for (var percent : percents) {
+            var column = new ColumnConstraints();
+            column.setPercentWidth(percent.doubleValue());
+            grid.getColumnConstraints().add(column);
+        }
+        return grid;
     }
 
     public static Region dot(Tone tone) {
