@@ -3,14 +3,12 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.access.ClientScope;
 import dev.pileus.model.access.TrustTokenPlan;
 import dev.pileus.model.access.TrustedClient;
 import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,14 +83,7 @@ final class ScopeWorkflow extends FormWorkflow {
         if (present.isEmpty()) {
             form.section(Phrase.of("access.form.name"))
                     .text("access-name", name, Phrase.verbatim(""))
-                    .note(
-                            () ->
-                                    new Note(
-                                            Tone.DANGER,
-                                            nameProblem()
-                                                    .filter(_ -> !name.get().isBlank())
-                                                    .orElse(Phrase.verbatim(""))),
-                            name);
+                    .fault(() -> nameProblem().filter(_ -> !name.get().isBlank()), name);
         }
         var ticks = form.part().ticks("access-project", projects).node();
         form.section(Phrase.of("access.column.rights"))

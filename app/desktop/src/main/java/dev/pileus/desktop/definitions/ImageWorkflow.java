@@ -14,7 +14,6 @@ import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,9 +143,7 @@ final class ImageWorkflow extends FormWorkflow {
                 .select("image-cluster", other, others.stream().map(SavedConnection::name).toList())
                 .section(Phrase.of("definitions.image.name"))
                 .suggesting("image-theirs", theirs, offered)
-                .note(
-                        () -> new Note(Tone.DANGER, silence.get().orElse(Phrase.verbatim(""))),
-                        silence);
+                .fault(silence::get, silence);
     }
 
     private List<Choice<Way>> ways(Form ofServer, Form ofFile, Form elsewhere) {

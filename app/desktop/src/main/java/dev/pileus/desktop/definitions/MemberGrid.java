@@ -329,7 +329,7 @@ final class MemberGrid {
                                 Phrase.of(
                                         "definitions.value." + value.kind(),
                                         new Phrase.Bytes(value.about()))))
-                .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim("")));
+                .orElse(Note.NONE);
     }
 
     /// Returns whether a typed value would be refused; a required field that is still empty is not

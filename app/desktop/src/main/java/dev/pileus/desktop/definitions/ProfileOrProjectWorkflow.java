@@ -94,7 +94,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
             return Note.danger("definitions.name.taken", name.get().strip());
         }
         return name.get().strip().matches("[^/\\s]*")
-                ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                ? Note.NONE
                 : Note.danger("definitions.pool.name.bad");
     }
 

@@ -31,7 +31,6 @@ import javafx.scene.layout.VBox;
 /// Form that asks for a backup archive, and for the name, pool, project and member of the instance
 /// or volume to import from it.
 final class ImportWorkflow extends FormWorkflow {
-    private static final Note NONE = new Note(Tone.NEUTRAL, Phrase.verbatim(""));
     private static final Note HINT = Note.neutral("exports.import.note");
 
     private final boolean ofVolume;
@@ -150,17 +149,19 @@ final class ImportWorkflow extends FormWorkflow {
     private Note nameNote() {
         var wanted = name.get().strip();
         if (wanted.isEmpty()) {
-            return NONE;
+            return Note.NONE;
         }
         if (ofVolume) {
-            return wanted.matches("[^/\\s]+") ? NONE : Note.danger("definitions.pool.name.bad");
+            return wanted.matches("[^/\\s]+")
+                    ? Note.NONE
+                    : Note.danger("definitions.pool.name.bad");
         }
         if (!InstanceCreation.isName(wanted)) {
             return Note.danger("instances.name.bad");
         }
         return image.instance(new InstanceKey(project.get(), wanted)).isPresent()
                 ? Note.danger("instances.name.taken", wanted)
-                : NONE;
+                : Note.NONE;
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.join.NewCluster;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +100,7 @@ final class FormationWorkflow extends FormWorkflow {
                 .note(
                         () ->
                                 NewCluster.canBeCalled(name.get().strip())
-                                        ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                                        ? Note.NONE
                                         : Note.danger("join.name.bad"),
                         name)
                 .section(Phrase.of("formation.address"))
@@ -121,7 +120,7 @@ final class FormationWorkflow extends FormWorkflow {
                         () ->
                                 clusterAddress.get().isBlank()
                                                 || isConcrete(clusterAddress.get().strip())
-                                        ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                                        ? Note.NONE
                                         : Note.danger("formation.address.bad"),
                         clusterAddress);
         if (!present.hasPool()) {
@@ -133,7 +132,7 @@ final class FormationWorkflow extends FormWorkflow {
                     .note(
                             () ->
                                     isInterface(bridge.get().strip())
-                                            ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                                            ? Note.NONE
                                             : Note.danger("formation.bridge.bad"),
                             bridge);
         }

@@ -73,7 +73,7 @@ final class GroupWorkflow extends FormWorkflow {
                 .note(
                         () ->
                                 stuck().map(member -> Note.danger("groups.members.stuck", member))
-                                        .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim(""))),
+                                        .orElse(Note.NONE),
                         members.values().toArray(ObservableValue<?>[]::new));
     }
 

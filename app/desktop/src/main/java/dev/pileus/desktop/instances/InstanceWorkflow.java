@@ -210,7 +210,7 @@ final class InstanceWorkflow extends FormWorkflow {
                             .ofNew(home, instance, wanted, needed);
             var remark = CreationTexts.of(prediction);
             return named.isPresent() && remark.tone() == Tone.NEUTRAL
-                    ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                    ? Note.NONE
                     : new Note(remark.tone(), remark.sentences());
         };
     }

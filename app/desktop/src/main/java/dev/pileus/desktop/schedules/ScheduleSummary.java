@@ -10,7 +10,6 @@ import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
@@ -47,7 +46,7 @@ public record ScheduleSummary(ClusterContext context, Entity.Instance instance) 
                                         .filter(SnapshotSettings::isScheduled)
                                         .map(known -> known.explain(SnapshotSettings.EXPIRY))
                                         .map(expiry -> new Note(expiry.tone(), expiry.headline()))
-                                        .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim(""))),
+                                        .orElse(Note.NONE),
                         settings)
                 .add(edit)
                 .node();

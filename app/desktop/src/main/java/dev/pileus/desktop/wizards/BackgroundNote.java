@@ -3,7 +3,6 @@ package dev.pileus.desktop.wizards;
 import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.function.Supplier;
 import javafx.beans.property.SimpleObjectProperty;
@@ -19,7 +18,7 @@ public final class BackgroundNote {
     /// @param note reads the input on the FX thread, and returns the task that computes the note
     public static void addTo(
             Form form, Tasks tasks, Supplier<Supplier<Note>> note, ObservableValue<?>... causes) {
-        var shown = new SimpleObjectProperty<>(new Note(Tone.NEUTRAL, Phrase.verbatim("")));
+        var shown = new SimpleObjectProperty<>(Note.NONE);
         var task =
                 new LatestTask<Supplier<Note>, Note>(
                         tasks,

@@ -2,7 +2,6 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ public final class NameWorkflow extends FormWorkflow {
     protected void fill(Form form) {
         form.section(Phrase.of("definitions.name"))
                 .text("wizard-name", name, Phrase.verbatim(""))
-                .note(() -> new Note(Tone.DANGER, problem().orElse(Phrase.verbatim(""))), name);
+                .fault(this::problem, name);
     }
 
     private Optional<Phrase> problem() {

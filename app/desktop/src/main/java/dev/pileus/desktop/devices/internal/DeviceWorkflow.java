@@ -78,10 +78,7 @@ final class DeviceWorkflow extends FormWorkflow {
         form.explanation(Phrase.of("devices.hint." + draft.get().kind().id()))
                 .note(volumeNote::get, volumeNote)
                 .changing("device-options", () -> Optional.of(inputs(form.messages())), keys)
-                .note(
-                        () -> problem().map(why -> new Note(Tone.DANGER, why)).orElse(Note.NONE),
-                        draft,
-                        name);
+                .fault(this::problem, draft, name);
     }
 
     private Node inputs(Messages messages) {

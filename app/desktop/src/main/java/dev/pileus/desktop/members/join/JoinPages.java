@@ -81,9 +81,7 @@ final class JoinPages {
                             boolean none =
                                     workflow.inputs.groups.values().stream()
                                             .noneMatch(BooleanProperty::get);
-                            return none
-                                    ? Note.danger("members.field.groups.none")
-                                    : new Note(Tone.NEUTRAL, Phrase.verbatim(""));
+                            return none ? Note.danger("members.field.groups.none") : Note.NONE;
                         },
                         workflow.inputs.groups.values().toArray(BooleanProperty[]::new))
                 .note(this::storageNote, workflow.inputs.name)

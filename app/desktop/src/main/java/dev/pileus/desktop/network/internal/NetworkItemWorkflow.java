@@ -3,7 +3,6 @@ package dev.pileus.desktop.network.internal;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.ListenerKind;
 import dev.pileus.model.internal.network.NetworkItem;
@@ -11,7 +10,6 @@ import dev.pileus.model.internal.network.NetworkItemKind;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +122,8 @@ abstract class NetworkItemWorkflow<S extends NetworkItem.Id, U extends Record>
             form.note(PublishPortWorkflow.listenHint(survey));
         }
         fillContent(form);
-        form.note(
-                () -> new Note(Tone.DANGER, fault().orElse(Phrase.verbatim(""))),
+        form.fault(
+                this::fault,
                 Stream.concat(Stream.of(name, member), inputs().stream())
                         .toArray(ObservableValue<?>[]::new));
     }

@@ -126,7 +126,7 @@ final class PublishPortWorkflow extends FormWorkflow {
 
     private Note forecast() {
         if (!isFilled()) {
-            return new Note(Tone.NEUTRAL, Phrase.verbatim(""));
+            return Note.NONE;
         }
         return fault().map(why -> new Note(Tone.DANGER, why))
                 .orElseGet(() -> {
