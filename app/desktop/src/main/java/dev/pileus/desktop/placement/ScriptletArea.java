@@ -1,19 +1,15 @@
 package dev.pileus.desktop.placement;
 
-import java.util.Collection;
+import dev.pileus.desktop.theme.internal.Syntax;
 import java.util.List;
 import java.util.regex.Pattern;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.fxmisc.richtext.CodeArea;
-import org.fxmisc.richtext.LineNumberFactory;
-import org.fxmisc.richtext.model.StyleSpans;
-import org.fxmisc.richtext.model.StyleSpansBuilder;
 
 /// An editor that colours and indents Starlark.
 final class ScriptletArea extends CodeArea {
     private static final String INDENT = "    ";
-    private static final List<String> KINDS = List.of("comment", "text", "keyword", "builtin");
     private static final Pattern TOKENS =
             Pattern.compile(
                     "(?<comment>#.*)"
@@ -28,13 +24,7 @@ final class ScriptletArea extends CodeArea {
     /// @param leave moves the focus out of the editor on Escape, since Tab indents
     ScriptletArea(Runnable leave) {
         getStyleClass().addAll("yaml", "scriptlet");
-        setParagraphGraphicFactory(LineNumberFactory.get(this));
-        textProperty()
-                .addListener((_, _, now) -> {
-                    if (!now.isEmpty()) {
-                        setStyleSpans(0, colours(now));
-                    }
-                });
+        new Syntax(TOKENS, "scriptlet-").applyTo(this);
         addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(event, leave));
     }
 
@@ -82,18 +72,5 @@ final class ScriptletArea extends CodeArea {
             return;
         }
         event.consume();
-    }
-
-    private static StyleSpans<Collection<String>> colours(String text) {
-        var spans = new StyleSpansBuilder<Collection<String>>();
-        var token = TOKENS.matcher(text);
-        int end = 0;
-        while (token.find()) {
-            var kinds = KINDS.stream().filter(kind -> token.group(kind) != null);
-            spans.add(List.of(), token.start() - end);
-            spans.add(kinds.map("scriptlet-"::concat).toList(), token.group().length());
-            end = token.end();
-        }
-        return spans.add(List.of(), text.length() - end).create();
     }
 }

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.forms.internal;
 
+import dev.pileus.desktop.theme.internal.Syntax;
 import dev.pileus.model.internal.forms.YamlTyping;
-import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -10,9 +10,6 @@ import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyEvent;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
-import org.fxmisc.richtext.LineNumberFactory;
-import org.fxmisc.richtext.model.StyleSpans;
-import org.fxmisc.richtext.model.StyleSpansBuilder;
 
 /// An editor that colours and indents YAML.
 public final class YamlArea extends CodeArea {
@@ -23,13 +20,7 @@ public final class YamlArea extends CodeArea {
 
     public YamlArea(String text) {
         getStyleClass().add("yaml");
-        setParagraphGraphicFactory(LineNumberFactory.get(this));
-        textProperty()
-                .addListener((_, _, now) -> {
-                    if (!now.isEmpty()) {
-                        setStyleSpans(0, colours(now));
-                    }
-                });
+        new Syntax(TOKENS, "yaml-").applyTo(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::indent);
         show(text);
     }
@@ -69,22 +60,5 @@ public final class YamlArea extends CodeArea {
             var isKnown = text.isBlank() || known.contains(text);
             setParagraphStyle(line, isKnown ? List.of() : List.of("unlike"));
         }
-    }
-
-    private static StyleSpans<Collection<String>> colours(String text) {
-        var spans = new StyleSpansBuilder<Collection<String>>();
-        var token = TOKENS.matcher(text);
-        int end = 0;
-        while (token.find()) {
-            spans.add(List.of(), token.start() - end);
-            var kind =
-                    token.group("comment") != null
-                            ? "comment"
-                            : token.group("key") != null ? "key" : "text";
-            spans.add(List.of("yaml-" + kind), token.end() - token.start());
-            end = token.end();
-        }
-        spans.add(List.of(), text.length() - end);
-        return spans.create();
     }
 }
