@@ -10,6 +10,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.History;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -174,11 +175,7 @@ public final class DefinitionTabs {
     }
 
     private Optional<Usage> ask(String member, String pool) {
-        try {
-            return Optional.of(context.server().storagePools().usage(member, pool).space());
-        } catch (ClientException unfinished) {
-            return Optional.empty();
-        }
+        return Calls.attempt(() -> context.server().storagePools().usage(member, pool).space());
     }
 
     private static Node usage(Fill fill, Messages messages) {

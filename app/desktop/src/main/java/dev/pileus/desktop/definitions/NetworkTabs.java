@@ -9,6 +9,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -16,7 +17,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -30,9 +31,6 @@ import javafx.util.Duration;
 /// The tab with a network's state on each member. No event reports a change, so it is polled while
 /// it is shown.
 final class NetworkTabs {
-    /// Maximum number of members queried concurrently.
-    private static final int AT_ONCE = 8;
-
     private static final Duration POLL_INTERVAL = Duration.seconds(2);
 
     /// The time added to the polling interval for each member, since each poll queries every
@@ -86,9 +84,7 @@ final class NetworkTabs {
         if (image.members().isEmpty()) {
             return List.of(read(network, image.server().environment().serverName(), ""));
         }
-        return image.members().stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, member -> read(network, member)))
-                .toList();
+        return Calls.each(image.members(), member -> Stream.of(read(network, member)));
     }
 
     private LinkState read(Entity.Network network, MemberImage member) {

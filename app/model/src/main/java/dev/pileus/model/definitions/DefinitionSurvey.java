@@ -1,17 +1,15 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /// The data that is read from the server before the wizard for a storage pool or network opens.
 ///
@@ -22,9 +20,6 @@ public record DefinitionSurvey(
         DefinitionKeys keys,
         Map<String, Share> shares,
         Optional<Map<String, MemberDevices>> devices) {
-    /// Maximum number of members queried concurrently.
-    private static final int AT_ONCE = 8;
-
     public DefinitionSurvey {
         shares = Map.copyOf(shares);
     }
@@ -51,20 +46,13 @@ public record DefinitionSurvey(
     /// members that do not answer.
     public static Map<String, Share> shares(
             DefinitionRequest request, ServerApi server, ClusterImage image) {
-        return request.in(image).members().stream()
-                .filter(member -> image.member(member).filter(one -> !one.isSilent()).isPresent())
-                .gather(Gatherers.mapConcurrent(AT_ONCE, member -> share(request, server, member)))
-                .flatMap(Optional::stream)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    private static Optional<Map.Entry<String, Share>> share(
-            DefinitionRequest request, ServerApi server, String member) {
-        try {
-            return Optional.of(Map.entry(member, request.shareOf(server, member)));
-        } catch (ClientException silent) {
-            return Optional.empty();
-        }
+        var answering =
+                request.in(image).members().stream()
+                        .filter(member ->
+                                image.member(member).filter(one -> !one.isSilent()).isPresent())
+                        .toList();
+        return Calls.byKey(
+                answering, member -> Calls.attempt(() -> request.shareOf(server, member)));
     }
 
     /// Returns the members where a pool or network is not created. A member whose state was not

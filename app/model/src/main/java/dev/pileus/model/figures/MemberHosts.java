@@ -5,6 +5,7 @@ import dev.pileus.api.Server.ServerEnvironment;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.store.ClusterImage;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 /// Reads and caches the software and hardware details of the members that are being displayed. They
@@ -101,7 +101,7 @@ public final class MemberHosts {
     private Entry renewed(Entry old, boolean clustered) {
         var target = clustered ? old.member() : "";
         var host =
-                attempt(() -> source.software(target))
+                Calls.attempt(() -> source.software(target))
                         .filter(software -> !software.serverVersion().isEmpty())
                         .map(software ->
                                 new MemberHost(
@@ -111,15 +111,9 @@ public final class MemberHosts {
                                                         before.software().serverPid()
                                                                 == software.serverPid())
                                                 .flatMap(MemberHost::hardware)
-                                                .or(() -> attempt(() -> source.hardware(target)))));
+                                                .or(() ->
+                                                        Calls.attempt(
+                                                                () -> source.hardware(target)))));
         return new Entry(old.member(), host, time.instant());
-    }
-
-    private static <T> Optional<T> attempt(Supplier<T> request) {
-        try {
-            return Optional.of(request.get());
-        } catch (ClientException unanswered) {
-            return Optional.empty();
-        }
     }
 }

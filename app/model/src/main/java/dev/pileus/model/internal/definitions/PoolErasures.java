@@ -3,16 +3,14 @@ package dev.pileus.model.internal.definitions;
 import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Calls;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /// Finds the disks that creating a storage pool erases because of `source.wipe`.
 public final class PoolErasures {
-    private static final int AT_ONCE = 8;
-
     private PoolErasures() {}
 
     /// Returns the disks that these settings erase, as `MEMBER:SOURCE`.
@@ -33,17 +31,11 @@ public final class PoolErasures {
     /// @throws dev.pileus.client.ClientException if a member's settings cannot be read
     public static List<String> read(ServerApi server, String pool, List<String> members) {
         return of(
-                members.stream()
-                        .gather(
-                                Gatherers.mapConcurrent(
-                                        AT_ONCE,
-                                        member ->
-                                                Map.entry(
-                                                        member,
-                                                        server.storagePools().getAt(member, pool))))
-                        .filter(one -> !one.getValue().status().equals(StoragePool.CREATED))
-                        .collect(
-                                Collectors.toMap(
-                                        Map.Entry::getKey, one -> one.getValue().config())));
+                Calls.byKey(
+                        members,
+                        member ->
+                                Optional.of(server.storagePools().getAt(member, pool))
+                                        .filter(one -> !one.status().equals(StoragePool.CREATED))
+                                        .map(StoragePool::config)));
     }
 }

@@ -2,7 +2,7 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
-import dev.pileus.client.ClientException;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -28,15 +28,10 @@ record InstanceReads(Reading reading) {
         if (count("instances") > SINGLY) {
             return Optional.ofNullable(all().get(key));
         }
-        try {
-            return Optional.of(reading.server().instances().get(key.project(), key.name()).value());
-        } catch (ClientException failure) {
-            // The member that an instance has just left can answer 404, too.
-            if (failure.isNotFound()) {
-                return Optional.ofNullable(all().get(key));
-            }
-            throw failure;
-        }
+        var calls = reading.server().instances();
+        // The member that an instance has just left can answer 404, too.
+        return Calls.ifFound(() -> calls.get(key.project(), key.name()).value())
+                .or(() -> Optional.ofNullable(all().get(key)));
     }
 
     InstanceState state(InstanceKey key) {

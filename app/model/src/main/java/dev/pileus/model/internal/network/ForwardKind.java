@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.resource.SharedConfig;
 import java.util.List;
@@ -97,14 +97,9 @@ public record ForwardKind() implements ListenerKind<ForwardKind.Id, ForwardKind.
 
     /// Returns the request that adds a port to a forward, or creates the forward with it; blocks.
     public ResourceRequest publish(ServerApi server, Id id, JsonFields port) {
-        try {
-            var present = read(server, id);
-            return new ResourceRequest.Edit(id, present.value().with(port), present.etag());
-        } catch (ClientException failure) {
-            if (failure.isNotFound()) {
-                return new ResourceRequest.Create(id, Update.EMPTY.with(port));
-            }
-            throw failure;
-        }
+        return Calls.ifFound(() -> read(server, id))
+                .<ResourceRequest>map(present ->
+                        new ResourceRequest.Edit(id, present.value().with(port), present.etag()))
+                .orElseGet(() -> new ResourceRequest.Create(id, Update.EMPTY.with(port)));
     }
 }

@@ -2,10 +2,10 @@ package dev.pileus.model.internal.network;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.SharedConfig;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,9 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// A collection below `/1.0/networks/NAME`.
 public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
         extends CollectionKind<S, NetworkItem, U> {
-    /// The number of concurrent reads.
-    int AT_ONCE = 8;
-
     /// Returns the types of networks that have the collection.
     default Set<String> networkTypes() {
         return Set.of("ovn");
@@ -125,13 +121,8 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
 
     private List<NetworkItem> list(
             ServerApi server, List<Network> networks, Function<Network, String> project) {
-        return networks.stream()
-                .filter(this::hasCollection)
-                .gather(
-                        Gatherers.mapConcurrent(
-                                AT_ONCE,
-                                network -> entries(server, network, project.apply(network))))
-                .flatMap(List::stream)
+        var owners = networks.stream().filter(this::hasCollection).toList();
+        return Calls.each(owners, one -> entries(server, one, project.apply(one)).stream()).stream()
                 .sorted(
                         Comparator.comparing(
                                 one -> one.id().name() + " " + one.id().member(),
@@ -156,25 +147,18 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
 
     /// Lists the items of one network; blocks.
     default List<NetworkItem> entries(ServerApi server, Network network, String project) {
-        try {
-            return server
-                    .collections()
-                    .list(collection(network.name()), project, ObjectNode.class)
-                    .stream()
-                    .map(entry ->
-                            item(
-                                    id(
-                                            network,
-                                            entry.path(nameField()).asString(""),
-                                            entry.path("location").asString("")),
-                                    entry))
-                    .toList();
-        } catch (ClientException failure) {
-            if (failure.isNotFound()) {
-                return List.of();
-            }
-            throw failure;
-        }
+        var path = collection(network.name());
+        return Calls.ifFound(() -> server.collections().list(path, project, ObjectNode.class))
+                .orElse(List.of())
+                .stream()
+                .map(entry ->
+                        item(
+                                id(
+                                        network,
+                                        entry.path(nameField()).asString(""),
+                                        entry.path("location").asString("")),
+                                entry))
+                .toList();
     }
 
     private NetworkItem item(S id, ObjectNode entry) {

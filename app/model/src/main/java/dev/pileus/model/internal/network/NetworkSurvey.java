@@ -7,6 +7,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -20,12 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /// What servers tell about a network only when asked: leases, the guests' addresses, the active
@@ -41,7 +38,6 @@ public record NetworkSurvey(
         Optional<Phrase> leasesUnread,
         String chassis,
         Map<NetworkItem.Id, JsonNode> health) {
-    private static final Logger LOG = LoggerFactory.getLogger(NetworkSurvey.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// Limits the instances whose state one survey reads.
@@ -89,7 +85,7 @@ public record NetworkSurvey(
                 Optional.of(network)
                         .filter(one -> one.type().equals("ovn"))
                         .flatMap(_ ->
-                                attempt(() ->
+                                Calls.attempt(() ->
                                         state(
                                                 server,
                                                 List.of("networks", network.name()),
@@ -173,21 +169,7 @@ public record NetworkSurvey(
     }
 
     static <K, V> Map<K, V> readEach(Stream<K> keys, Function<K, V> read) {
-        return keys.gather(
-                        Gatherers.mapConcurrent(
-                                NetworkItemKind.AT_ONCE,
-                                key -> attempt(() -> Map.entry(key, read.apply(key)))))
-                .flatMap(Optional::stream)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    static <T> Optional<T> attempt(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (ClientException failure) {
-            LOG.debug("A part of a network stays unknown: {}", failure.getMessage());
-            return Optional.empty();
-        }
+        return Calls.byKey(keys.toList(), key -> Calls.attempt(() -> read.apply(key)));
     }
 
     /// Returns the pause before the next survey, which grows with the requests that one causes.

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.state.Availability.Item;
 import dev.pileus.model.internal.state.Availability.Kind;
 import dev.pileus.model.internal.state.Availability.State;
@@ -149,14 +150,7 @@ final class AvailabilityObserver implements ApiObserver {
     }
 
     private static boolean exists(ServerApi api, String member, String hostInterface) {
-        try {
-            api.networks().state(Project.DEFAULT, hostInterface, member);
-            return true;
-        } catch (ClientException failed) {
-            if (failed.isNotFound()) {
-                return false;
-            }
-            throw failed;
-        }
+        return Calls.ifFound(() -> api.networks().state(Project.DEFAULT, hostInterface, member))
+                .isPresent();
     }
 }

@@ -3,8 +3,8 @@ package dev.pileus.model.internal.transfer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StatusCode;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.store.InstanceKey;
@@ -38,14 +38,7 @@ record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List
     }
 
     static Optional<InstanceReading> find(ServerApi server, InstanceKey key) {
-        try {
-            return Optional.of(read(server, key));
-        } catch (ClientException failure) {
-            if (failure.isNotFound()) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
+        return Calls.ifFound(() -> read(server, key));
     }
 
     static Optional<Map.Entry<String, Map<String, String>>> rootDisk(

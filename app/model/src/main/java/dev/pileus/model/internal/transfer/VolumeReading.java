@@ -3,9 +3,9 @@ package dev.pileus.model.internal.transfer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -81,13 +81,10 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
     /// Returns the names of the backups that the server stores of it, if it tells them; blocks.
     Optional<List<String>> storedBackups(ServerApi server) {
         var path = Exportable.of(this).source().path("backups");
-        try {
-            var calls = server.collections().at(volume.location());
-            var names = calls.list(path, volume.project(), JsonNode.class).stream();
-            return Optional.of(names.map(one -> one.path("name").asString("")).sorted().toList());
-        } catch (ClientException unknown) {
-            return Optional.empty();
-        }
+        var calls = server.collections().at(volume.location());
+        return Calls.attempt(() -> calls.list(path, volume.project(), JsonNode.class))
+                .map(all ->
+                        all.stream().map(one -> one.path("name").asString("")).sorted().toList());
     }
 
     Entity.Volume entity() {

@@ -1,10 +1,10 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;
@@ -52,14 +52,7 @@ record ApiObject(List<String> path, String project, String member) {
     }
 
     Optional<ObjectNode> find(ServerApi server) {
-        try {
-            return Optional.of(get(server).value());
-        } catch (ClientException failure) {
-            if (failure.isNotFound()) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
+        return Calls.ifFound(() -> get(server).value());
     }
 
     void create(ServerApi server, Object body) {

@@ -14,6 +14,7 @@ import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -68,7 +69,7 @@ record BackupSurvey(
         var reachable =
                 listed.isEmpty()
                         ? Map.of("", server.config())
-                        : SurveyReads.byKey(online, member -> probe(api, member));
+                        : Calls.byKey(online, member -> probe(api, member));
         var inventory = ScopeContents.read(api, scope, reads);
         var view = BackupAccess.check(api, server, inventory, reads);
         var settings =
@@ -155,11 +156,10 @@ record BackupSurvey(
     private static void omitBuckets(ServerApi api, ScopeContents inventory, SurveyReads reads) {
         for (var pool : inventory.pools()) {
             // A pool whose driver has no buckets refuses the list.
-            SurveyReads.each(
+            Calls.each(
                             inventory.owners("features.storage.buckets"),
                             project ->
-                                    SurveyReads.optional(
-                                            () -> api.volumes().buckets(project, pool.name()))
+                                    Calls.attempt(() -> api.volumes().buckets(project, pool.name()))
                                             .orElse(List.of())
                                             .stream())
                     .forEach(bucket ->

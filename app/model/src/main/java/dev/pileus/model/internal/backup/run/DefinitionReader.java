@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.Resource;
+import dev.pileus.model.internal.calls.Calls;
 import dev.pileus.model.server.Capabilities;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +33,13 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                                         || one.name().equals(Project.DEFAULT))
                         .toList();
         var profiles =
-                SurveyReads.each(
+                Calls.each(
                         inventory.owners("features.profiles"),
                         owner -> list(List.of("profiles"), owner, Profile.class));
         // The default project also holds the uplinks of the other projects' networks.
         var networkOwners = withDefault(inventory.owners("features.networks"));
         var networks =
-                SurveyReads.each(
+                Calls.each(
                         networkOwners,
                         owner ->
                                 list(List.of("networks"), owner, Network.class)
@@ -47,25 +48,25 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                 survey.members().isEmpty() || !capabilities().hasClusterGroups()
                         ? List.<ClusterGroup>of()
                         : readShared("cluster/groups", api.groups()::list).orElse(List.of());
-        var ofNetworks = SurveyReads.each(networks, this::below);
+        var ofNetworks = Calls.each(networks, this::below);
         var resources =
                 Stream.of(
                         integrations(ofNetworks),
-                        SurveyReads.each(
+                        Calls.each(
                                 networkOwners,
                                 owner ->
                                         entries(
                                                 "network_address_set",
                                                 owner,
                                                 "network-address-sets")),
-                        SurveyReads.each(
+                        Calls.each(
                                 networkOwners,
                                 owner -> entries("network_acl", owner, "network-acls")),
-                        SurveyReads.each(
+                        Calls.each(
                                 withDefault(inventory.owners("features.networks.zones")),
                                 this::zones),
                         ofNetworks,
-                        SurveyReads.each(projects, this::placementGroups));
+                        Calls.each(projects, this::placementGroups));
         return new BackupDefinitions(
                 projects,
                 profiles,
@@ -129,7 +130,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
             List<String> locations,
             Map<String, String> shared,
             Function<String, Map<String, String>> read) {
-        return SurveyReads.byKey(
+        return Calls.byKey(
                 locations.stream().filter(survey.reachable()::containsKey).toList(),
                 member ->
                         readShared(
@@ -143,7 +144,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
 
     /// Reads what only an administrator is sure to see.
     private <T> Optional<T> readShared(String path, Supplier<T> request) {
-        return survey.hidesSettings() ? SurveyReads.optional(request) : reads.get(path, request);
+        return survey.hidesSettings() ? Calls.attempt(request) : reads.get(path, request);
     }
 
     private Stream<Resource> below(Network network) {

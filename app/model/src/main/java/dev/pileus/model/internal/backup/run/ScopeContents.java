@@ -9,6 +9,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.calls.Calls;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ record ScopeContents(
                         .filter(pool -> !pool.status().equals("Pending"))
                         .toList();
         var volumes =
-                SurveyReads.each(
+                Calls.each(
                         owners(projects, scope, OWN_VOLUMES),
                         owner ->
                                 pools.stream()
@@ -79,7 +80,7 @@ record ScopeContents(
             if (!(failed.failure() instanceof Failure.NotTrusted)) {
                 throw failed;
             }
-            return SurveyReads.each(
+            return Calls.each(
                     projects,
                     one ->
                             api

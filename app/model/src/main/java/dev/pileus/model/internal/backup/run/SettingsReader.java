@@ -8,6 +8,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.calls.Calls;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
                 local,
                 members,
                 seesSettings ? clients() : List.of(),
-                SurveyReads.each(inventory.owners("features.images"), this::images));
+                Calls.each(inventory.owners("features.images"), this::images));
     }
 
     private Map<String, String> keys(Map<String, String> config, boolean local) {

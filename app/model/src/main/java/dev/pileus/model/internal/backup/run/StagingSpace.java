@@ -4,6 +4,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.model.internal.calls.Calls;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,7 @@ record StagingSpace(long free, boolean inferred) {
         if (volume.length == 2) {
             var path =
                     new ExportSource(Project.DEFAULT, volume[0], member, volume[1]).path("state");
-            return SurveyReads.optional(() ->
+            return Calls.attempt(() ->
                             api.collections()
                                     .at(member)
                                     .get(path, Project.DEFAULT, JsonNode.class)
@@ -49,7 +50,7 @@ record StagingSpace(long free, boolean inferred) {
                 .filter(pool -> pool.driver().equals("dir"))
                 .map(StoragePool::name)
                 .filter(pool ->
-                        SurveyReads.optional(() -> api.storagePools().getAt(member, pool))
+                        Calls.attempt(() -> api.storagePools().getAt(member, pool))
                                 .filter(own ->
                                         own.config()
                                                 .getOrDefault("source", "")
@@ -61,7 +62,7 @@ record StagingSpace(long free, boolean inferred) {
     }
 
     static Optional<Long> poolFree(ServerApi api, String member, String pool) {
-        return SurveyReads.optional(() -> api.storagePools().usage(member, pool).space())
+        return Calls.attempt(() -> api.storagePools().usage(member, pool).space())
                 .filter(space -> space.total() > 0)
                 .map(space -> space.total() - space.used());
     }
