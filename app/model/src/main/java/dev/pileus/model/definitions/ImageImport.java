@@ -13,6 +13,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -192,12 +193,7 @@ public record ImageImport(
 
     private record Fetch(
             Source source, String project, String alias, AtomicReference<String> uploaded)
-            implements Task, Expecting {
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
+            implements ProgressTask, Expecting {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             var arrived = Objects.requireNonNull(uploaded.get());

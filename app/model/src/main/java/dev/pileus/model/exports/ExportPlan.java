@@ -7,6 +7,7 @@ import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -166,12 +167,7 @@ public record ExportPlan(
         return new FailedException(Phrase.of("exports.file.unwritable", file.toString(), reason));
     }
 
-    private record Export(ExportPlan plan) implements Task {
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
+    private record Export(ExportPlan plan) implements ProgressTask {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             try {

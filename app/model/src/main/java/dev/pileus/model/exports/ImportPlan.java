@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -158,12 +159,7 @@ public record ImportPlan(
     }
 
     private record Upload(Entity subject, Path file, String pool, String member)
-            implements Task, Expecting {
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
+            implements ProgressTask, Expecting {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             boolean ofVolume = subject instanceof Entity.Volume;

@@ -8,6 +8,7 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
@@ -62,17 +63,12 @@ final class TransferRun {
     }
 
     /// The steps in their order. They hold no state, so that equal plans are equal.
-    enum Stage implements Task {
+    enum Stage implements ProgressTask {
         STOP,
         SEND,
         VERIFY,
         START,
         DELETE;
-
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
 
         @Override
         public void run(ServerApi server, DoubleConsumer share) {

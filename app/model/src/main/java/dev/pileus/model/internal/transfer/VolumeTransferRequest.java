@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -146,18 +146,13 @@ public record VolumeTransferRequest(
 
     /// The step that sends the volume, with what was read for it.
     public record Sending(String source, VolumeCopy volume, TransferTarget target, Path folder)
-            implements StepPlan.Task {
+            implements ProgressTask {
         String title() {
             return target.name() + ":" + volume.copyTitle();
         }
 
         boolean compares() {
             return !ProjectRules.of(target.image(), volume.place().project()).blocksExports();
-        }
-
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
         }
 
         @Override

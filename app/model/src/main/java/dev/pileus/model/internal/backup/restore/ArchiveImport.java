@@ -10,8 +10,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /// Creates an instance or a custom volume from an archive, on a chosen member and never in place of
 /// another.
-public sealed interface ArchiveImport extends Task {
+public sealed interface ArchiveImport extends ProgressTask {
     Duration TIMEOUT = Duration.ofHours(24);
 
     /// The progress (0 to 1) at which the upload is complete.
@@ -72,11 +72,6 @@ public sealed interface ArchiveImport extends Task {
 
     /// Creates the instance or volume without that check; blocks.
     void create(ServerApi server, DoubleConsumer share);
-
-    @Override
-    default void run(ServerApi server) {
-        run(server, _ -> {});
-    }
 
     @Override
     default void run(ServerApi server, DoubleConsumer share) {

@@ -11,6 +11,7 @@ import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.DamageMark;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.text.Phrase;
@@ -31,14 +32,9 @@ record ArchiveTask(
         List<ApiObject> volumes,
         RestoreJournal journal,
         List<Postcondition> postconditions)
-        implements Task, Expecting {
+        implements ProgressTask, Expecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
-
-    @Override
-    public void run(ServerApi server) {
-        run(server, _ -> {});
-    }
 
     @Override
     public void run(ServerApi server, DoubleConsumer share) {

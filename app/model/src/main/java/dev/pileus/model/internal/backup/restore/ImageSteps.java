@@ -10,6 +10,7 @@ import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupAttachment;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -120,12 +121,7 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             Image image,
             List<String> profiles,
             List<Image.Alias> aliases)
-            implements Task {
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
+            implements ProgressTask {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             var paths = files.stream().map(one -> SavedSettings.verified(backup, one)).toList();

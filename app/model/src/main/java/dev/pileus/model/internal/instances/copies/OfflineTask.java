@@ -10,6 +10,7 @@ import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
@@ -24,7 +25,7 @@ import java.util.function.DoubleConsumer;
 ///
 /// @param createdAt tells the planned instance from a later one of the same name
 record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOperation operation)
-        implements Task, Expecting {
+        implements ProgressTask, Expecting {
     private static final Duration TIMEOUT = Duration.ofHours(6);
     private static final int SECONDS_TO_STOP = 120;
 
@@ -46,11 +47,6 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
         public List<Postcondition> postconditions() {
             return List.of(ExpectedInstance.running(instance, true));
         }
-    }
-
-    @Override
-    public void run(ServerApi server) {
-        run(server, _ -> {});
     }
 
     @Override

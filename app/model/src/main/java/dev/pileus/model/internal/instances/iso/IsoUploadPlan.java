@@ -6,10 +6,10 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -113,12 +113,7 @@ public record IsoUploadPlan(
                         new Upload(volume, file)));
     }
 
-    private record Upload(Entity.Volume volume, Path file) implements Task, Expecting {
-        @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
+    private record Upload(Entity.Volume volume, Path file) implements ProgressTask, Expecting {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             requireIso();
