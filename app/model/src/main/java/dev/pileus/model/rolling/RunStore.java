@@ -5,21 +5,18 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +24,6 @@ import org.slf4j.LoggerFactory;
 /// configuration directory. Failures are [RollingRunner.RefusedException]s.
 final class RunStore {
     private static final Logger LOG = LoggerFactory.getLogger(RunStore.class);
-
-    /// The lock files that this process holds. Closing any channel to a file would release its
-    /// lock, so a second channel must not be opened.
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     /// The number of attempts to take the lock, since another console takes it briefly to test
     /// whether the run is being executed.
@@ -194,37 +187,12 @@ final class RunStore {
 
     private Optional<Lock> tryLock() {
         var file = lockFile();
-        if (!HELD.add(file)) {
-            return Optional.empty();
-        }
-        FileChannel channel;
+        var lock = new WriterLock(file);
         try {
             AtomicFile.closeDirectory(file);
-            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            return lock.acquire() ? Optional.of(lock::release) : Optional.empty();
         } catch (IOException failed) {
-            HELD.remove(file);
             throw unwritable(file, failed);
-        }
-        Lock lock = () -> release(channel, file);
-        try {
-            if (channel.tryLock() != null) {
-                return Optional.of(lock);
-            }
-            lock.close();
-            return Optional.empty();
-        } catch (IOException failed) {
-            lock.close();
-            throw unwritable(file, failed);
-        }
-    }
-
-    private static void release(FileChannel channel, Path file) {
-        try {
-            channel.close();
-        } catch (IOException failed) {
-            LOG.warn("Cannot close {}", file, failed);
-        } finally {
-            HELD.remove(file);
         }
     }
 
