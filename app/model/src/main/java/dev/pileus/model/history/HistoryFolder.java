@@ -1,6 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.store.ClusterImage;
@@ -9,10 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -151,12 +149,6 @@ public final class HistoryFolder {
     }
 
     private static String digest(String name) {
-        try {
-            var bytes = name.getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
     }
 }

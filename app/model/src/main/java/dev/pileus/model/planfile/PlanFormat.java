@@ -6,6 +6,7 @@ import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.text.Phrase;
@@ -16,10 +17,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -225,12 +223,7 @@ public final class PlanFormat {
     }
 
     private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
-        }
+        return Sha256.hex(text.getBytes(UTF_8));
     }
 
     /// Explains a failed file access; the JDK's message is often only the path.
