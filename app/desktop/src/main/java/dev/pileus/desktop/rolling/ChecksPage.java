@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
 import dev.pileus.desktop.theme.TextRuler;
+import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
@@ -17,13 +18,11 @@ import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /// Draws the last page of the rolling maintenance wizard: obstacles, cautions and checks, with the
 /// order of the members beside them.
@@ -116,14 +115,13 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                         + 10);
     }
 
-    private final class Line extends ListCell<PlanOutline.Item> {
+    private final class Line extends LineCell<PlanOutline.Item> {
         private final Label number = Widgets.label("", "faint");
         private final Label text = Widgets.wrapped("", "gate");
         private final Label remark = Widgets.label("", "faint");
         private final HBox line = Widgets.row(8, number, text, Widgets.gap(), remark);
 
         Line() {
-            setPrefWidth(0);
             number.setMinWidth(USE_PREF_SIZE);
             remark.setMinWidth(USE_PREF_SIZE);
             var tip = new Tooltip();
@@ -132,15 +130,12 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         }
 
         @Override
-        protected void updateItem(PlanOutline.@Nullable Item item, boolean empty) {
-            super.updateItem(item, empty);
-            setGraphic(empty || item == null ? null : line);
-            if (!empty && item != null) {
-                number.setText(String.valueOf(item.number()));
-                text.setText(messages.text(item.text()));
-                remark.setText(messages.text(item.remark()));
-                setAccessibleText(text.getText() + " " + remark.getText());
-            }
+        protected Node draw(PlanOutline.Item item) {
+            number.setText(String.valueOf(item.number()));
+            text.setText(messages.text(item.text()));
+            remark.setText(messages.text(item.remark()));
+            setAccessibleText(text.getText() + " " + remark.getText());
+            return line;
         }
     }
 }

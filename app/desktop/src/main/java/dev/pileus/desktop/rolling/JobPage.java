@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.api.MemberRole;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
@@ -26,12 +27,10 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /// Draws the wizard's first page: the job and its pace, and beside it the members.
 record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
@@ -182,13 +181,12 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         return new Form(messages, lifetime);
     }
 
-    private final class Line extends ListCell<MemberImage> {
+    private final class Line extends LineCell<MemberImage> {
         private final CheckBox box = new CheckBox();
         private final Label facts = Widgets.label("", "faint");
         private final HBox line = Widgets.row(8, box, Widgets.gap(), facts);
 
         Line() {
-            setPrefWidth(0);
             box.setMnemonicParsing(false);
             box.setMinWidth(USE_PREF_SIZE);
             box.setFocusTraversable(false);
@@ -198,15 +196,12 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         }
 
         @Override
-        protected void updateItem(@Nullable MemberImage member, boolean empty) {
-            super.updateItem(member, empty);
-            setGraphic(empty || member == null ? null : line);
-            if (!empty && member != null) {
-                box.setId("rolling-member-" + member.name());
-                box.setText(member.name());
-                showFacts(member);
-                showTick();
-            }
+        protected Node draw(MemberImage member) {
+            box.setId("rolling-member-" + member.name());
+            box.setText(member.name());
+            showFacts(member);
+            showTick();
+            return line;
         }
 
         /// Shows the member's role and failure domain, or its status if it is not in service.

@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.VersionBoard;
@@ -12,14 +13,13 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /// The version board: the server version of each member, and which members are outdated or wait for
 /// others to be upgraded. Loading costs one request per member, so it happens only when the pane is
@@ -132,7 +132,7 @@ final class VersionPane extends VBox {
         Widgets.show(list, !rows.isEmpty());
     }
 
-    private final class Line extends ListCell<VersionBoard.Row> {
+    private final class Line extends LineCell<VersionBoard.Row> {
         private final Label name = Widgets.label("", "member-name");
         private final Label version = Widgets.label("", "version");
         private final Label standing = Widgets.label("", "standing");
@@ -143,24 +143,14 @@ final class VersionPane extends VBox {
                         RollingNodes.column(VERSION, Pos.CENTER_LEFT, version),
                         RollingNodes.column(STANDING, Pos.CENTER_LEFT, standing));
 
-        Line() {
-            setPrefWidth(0);
-        }
-
         @Override
-        protected void updateItem(VersionBoard.@Nullable Row row, boolean empty) {
-            super.updateItem(row, empty);
-            if (empty || row == null) {
-                setGraphic(null);
-                setAccessibleText(null);
-                return;
-            }
+        protected Node draw(VersionBoard.Row row) {
             name.setText(row.member());
             version.setText(row.version().isEmpty() ? "–" : row.version());
             standing.setText(messages.text(VersionTexts.standing(row.standing())));
             ToneStyle.paint(standing, VersionTexts.tone(row.standing()));
             setAccessibleText(String.join(", ", row.member(), row.version(), standing.getText()));
-            setGraphic(line);
+            return line;
         }
     }
 }

@@ -4,18 +4,18 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
@@ -125,7 +125,7 @@ final class SearchField {
     }
 
     /// Renders one search hit.
-    private static final class HitCell extends ListCell<SearchHit> {
+    private static final class HitCell extends LineCell<SearchHit> {
         private final FontIcon icon = Icons.of(MaterialDesignM.MAGNIFY);
         private final Label title = new Label();
         private final Label detail = new Label();
@@ -137,7 +137,7 @@ final class SearchField {
             detail.getStyleClass().add("quiet-text");
             detail.setMinWidth(0);
             getStyleClass().add("search-hit");
-            setPrefWidth(0);
+
             setOnMouseClicked(_ -> {
                 if (getItem() != null) {
                     chosen.accept(getItem());
@@ -146,18 +146,12 @@ final class SearchField {
         }
 
         @Override
-        protected void updateItem(@Nullable SearchHit hit, boolean empty) {
-            super.updateItem(hit, empty);
-            setText(null);
-            if (hit == null || empty) {
-                setGraphic(null);
-                return;
-            }
+        protected Node draw(SearchHit hit) {
             icon.setIconCode(hit.icon());
             title.setText(hit.title());
             detail.setText(hit.detail());
             setAccessibleText(hit.title() + " " + hit.detail());
-            setGraphic(line);
+            return line;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.wizards.connect;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Found;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
@@ -9,11 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /// Lists the remotes of this machine's `incus` and `lxc` clients for selection, followed by the
 /// errors met while reading their configuration.
@@ -83,7 +83,7 @@ final class OfferList extends VBox {
     }
 
     /// Shows a remote's name, product and certificate status, and its addresses below.
-    private final class OfferCell extends ListCell<Offer> {
+    private final class OfferCell extends LineCell<Offer> {
         private final Label name = label("offer-name");
         private final Label product = label("pill");
         private final Label knowledge = label("field-note");
@@ -95,22 +95,15 @@ final class OfferList extends VBox {
             var first = Widgets.row(8, name, product, gap, knowledge);
             lines = new VBox(3, first, where);
             lines.setAlignment(Pos.CENTER_LEFT);
-            // Keeps the cell no wider than the list, so that a long list of addresses is truncated.
-            setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable Offer offer, boolean empty) {
-            super.updateItem(offer, empty);
-            if (empty || offer == null) {
-                setGraphic(null);
-                return;
-            }
+        protected Node draw(Offer offer) {
             name.setText(offer.name());
             product.setText(offer.product());
             where.setText(messages.text(offer.where()));
             knowledge.setText(messages.text(offer.knowledge()));
-            setGraphic(lines);
+            return lines;
         }
 
         private static Label label(String styleClass) {
