@@ -35,6 +35,25 @@ class PackageCyclesTest {
                     new ForcedCycle("rolling.RollingRunner", "hosts", "rolling.internal"),
                     new ForcedCycle("store.ClusterImage", "new", "internal.state"));
 
+    /// The state of a cluster, the forecasts about it, and the runner; each with its internals.
+    private static final List<String> BELOW_PLANNING =
+            List.of(
+                    "text",
+                    "server",
+                    "store",
+                    "state",
+                    "connections",
+                    "resource",
+                    "rights",
+                    "plan",
+                    "forecast",
+                    "forecast.start",
+                    "ties",
+                    "scriptlet",
+                    "services",
+                    "change",
+                    "readback");
+
     @ArchTest
     static void packagesHaveNoCycles(JavaClasses classes) {
         var rule = slices().matching("dev.pileus.(**)").should().beFreeOfCycles();
@@ -61,6 +80,15 @@ class PackageCyclesTest {
                     assertThat(usedBy(cycle.from(), classes)).contains(cycle.to());
                     assertThat(usedBy(cycle.to(), classes)).contains(cycle.from());
                 });
+    }
+
+    @ArchTest
+    static void planningKnowsNoFeature(JavaClasses classes) {
+        assertThat(usedBy(MODEL + "internal.readback", classes))
+                .allMatch(name -> name.endsWith(".text"));
+        assertThat(usedBy(MODEL + "internal.planning", classes))
+                .map(name -> name.substring(MODEL.length()).replaceAll("^internal.|.internal$", ""))
+                .isSubsetOf(BELOW_PLANNING);
     }
 
     /// Returns the packages of the model that a package uses, directly or through others.
