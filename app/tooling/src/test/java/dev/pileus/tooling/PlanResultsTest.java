@@ -20,7 +20,6 @@ class PlanResultsTest {
     private static final String WRAPS = "runs another plan, which states the result";
     private static final String READS = "changes nothing on a server";
     private static final String REPAIRS = "runs on hosts; the repair ends with RepairSteps$Verify";
-    private static final String RESTORES = "a restore reads back only its instances and volumes";
 
     /// Those that state no result, with the reason. Add none.
     private static final Map<String, String> WITHOUT_RESULT =
@@ -39,20 +38,14 @@ class PlanResultsTest {
                     entry(
                             "ClientRestriction$Change",
                             "runs only within ClientRestriction$Restrict"),
-                    entry("ClientSteps$Trust", RESTORES),
+                    entry(
+                            "ClientSteps$Trust",
+                            "compares the stored entry, and removes a wider one"),
                     entry("DatabaseRepair$StillLost", READS),
-                    entry("DefinitionTask$Begin", RESTORES),
-                    entry("DefinitionTask$Constrain", RESTORES),
-                    entry("DefinitionTask$Create", RESTORES),
-                    entry("DefinitionTask$CreateOnMembers", RESTORES),
-                    entry("DefinitionTask$Fill", RESTORES),
                     entry("ExportPlan$Export", READS),
                     entry("HostServicePlan", WRAPS),
-                    entry("ImageSteps$Name", RESTORES),
-                    entry("ImageSteps$Upload", RESTORES),
                     entry("JoinPlan$Join", "its caller follows the join in the cluster's state"),
                     entry("LxdReconfiguration", REPAIRS),
-                    entry("MemberSettingSteps$Merge", RESTORES),
                     entry("MissingSubject", READS),
                     entry("ProofPlan", "ProofRun states the result"),
                     entry("RecordedBackupPlan", "its completion states the result"),

@@ -60,6 +60,17 @@ public record Stored(Phrase name, Function<Reading, Optional<Map<String, String>
                 before -> has(StoredValues.changed(read(before).orElse(Map.of()), sent)));
     }
 
+    /// Expects those of the values whose keys the object does not have before the change.
+    public Postcondition gains(Map<String, String> sent) {
+        return new WithBaseline(
+                exists(),
+                before -> {
+                    var added = new TreeMap<>(sent);
+                    added.keySet().removeAll(read(before).orElse(Map.of()).keySet());
+                    return has(added);
+                });
+    }
+
     private Optional<Map<String, String>> read(Reading now) {
         try {
             return reader.apply(now);

@@ -1,14 +1,20 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.api.Json;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The address of an instance, volume or definition on a server.
@@ -53,6 +59,27 @@ record ApiObject(List<String> path, String project, String member) {
 
     Optional<ObjectNode> find(ServerApi server) {
         return Calls.ifFound(() -> get(server).value());
+    }
+
+    /// Returns the object on the server, for the read-back.
+    Stored stored() {
+        return new Stored(
+                Phrase.verbatim(title()), now -> find(now.server()).map(ApiObject::values));
+    }
+
+    /// Returns a definition's keys, and the number of entries of its other lists and maps, such as
+    /// devices or rules. Servers rewrite those entries.
+    static Map<String, String> values(Object definition) {
+        JsonNode fields = Json.mapper().valueToTree(definition);
+        var values = new HashMap<String, String>();
+        fields.forEachEntry((name, field) -> {
+            if (name.equals("config")) {
+                field.forEachEntry((key, value) -> values.put(key, value.asString()));
+            } else if (!field.isEmpty()) {
+                values.put(name, Integer.toString(field.size()));
+            }
+        });
+        return values;
     }
 
     void create(ServerApi server, Object body) {

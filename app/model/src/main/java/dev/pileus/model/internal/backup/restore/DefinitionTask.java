@@ -4,16 +4,24 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The requests that restore a definition. None replaces a value that the target has.
-sealed interface DefinitionTask extends Task {
+sealed interface DefinitionTask extends Task, Expecting {
     record Create(ApiObject object, Object body) implements DefinitionTask {
         @Override
         public void run(ServerApi server) {
             object.create(server, body);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(object.stored().isCreatedWith(ApiObject.values(body)));
         }
     }
 
@@ -23,6 +31,11 @@ sealed interface DefinitionTask extends Task {
         public void run(ServerApi server) {
             claim(object, journal, server);
             object.create(server, body);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(object.stored().isCreatedWith(ApiObject.values(body)));
         }
     }
 
@@ -34,6 +47,13 @@ sealed interface DefinitionTask extends Task {
             claim(object, journal, server);
             plan.steps().forEach(step -> step.task().run(server));
             journal.forget(object);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return plan.steps().stream()
+                    .flatMap(step -> Expecting.of(step.task()).stream())
+                    .toList();
         }
     }
 
@@ -49,6 +69,11 @@ sealed interface DefinitionTask extends Task {
                                     present.withObjectProperty("config")
                                             .putIfAbsent(key, present.stringNode(value))));
             journal.forget(project);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(project.stored().gains(keys));
         }
     }
 
@@ -71,6 +96,11 @@ sealed interface DefinitionTask extends Task {
                         present.setAll(fields);
                     });
             journal.forget(object);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(object.stored().has(ApiObject.values(fields)));
         }
     }
 

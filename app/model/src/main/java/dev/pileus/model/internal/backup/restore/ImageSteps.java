@@ -11,7 +11,12 @@ import dev.pileus.model.internal.backup.store.BackupAttachment;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ProgressTask;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -22,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /// Plans the images of a restore, with their aliases and properties.
 ///
@@ -121,7 +127,7 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             Image image,
             List<String> profiles,
             List<Image.Alias> aliases)
-            implements ProgressTask {
+            implements ProgressTask, Expecting {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
             var paths = files.stream().map(one -> SavedSettings.verified(backup, one)).toList();
@@ -147,10 +153,15 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             images.update(project, fingerprint, update, "");
             new Name(image, fingerprint, aliases).run(server);
         }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return new Name(image, image.fingerprint(), aliases).postconditions();
+        }
     }
 
     private record Name(Image image, String fingerprint, List<Image.Alias> aliases)
-            implements Task {
+            implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             for (var one : aliases) {
@@ -160,6 +171,16 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
                                 new ImageAlias(
                                         one.name(), one.description(), fingerprint, image.type()));
             }
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            var project = image.project();
+            return Stream.concat(
+                            Stream.of(StoredObjects.image(new Entity.Image(project, fingerprint))),
+                            aliases.stream().map(one -> StoredObjects.alias(project, one.name())))
+                    .map(Stored::exists)
+                    .toList();
         }
     }
 }

@@ -8,6 +8,10 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -120,10 +124,15 @@ record MemberSettingSteps(
     /// Gives a member the values that it lacks.
     ///
     /// @param ungrouped whether it is in the default group alone, and so may leave it
-    record Merge(String member, MemberUpdate wanted, boolean ungrouped) implements Task {
+    record Merge(String member, MemberUpdate wanted, boolean ungrouped) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
             server.members().change(member, this::into);
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(StoredObjects.member(member).gains(StoredValues.of(wanted)));
         }
 
         MemberUpdate into(MemberUpdate present) {
