@@ -41,7 +41,8 @@ class ProviderRoutingTest {
             """;
     private static final String CODES =
             """
-            {"user_code": "CODE", "verification_uri": "https://provider.test/verify"}\
+            {"device_code": "secret", "user_code": "CODE",
+             "verification_uri": "https://provider.test/verify"}\
             """;
 
     @TempDir Path home;
