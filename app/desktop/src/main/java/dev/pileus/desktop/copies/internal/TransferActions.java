@@ -29,9 +29,15 @@ public final class TransferActions {
     private void offer(String id, Phrase title, Class<? extends Entity> kind) {
         context.offer(
                 Action.of(id, title, MaterialDesignT.TRANSFER, kind::isInstance, this::ask)
-                        .unless(_ ->
-                                Optional.of(Phrase.of("transfer.noCluster"))
-                                        .filter(_ -> others().isEmpty())));
+                        .unless(this::hindrance));
+    }
+
+    private Optional<Phrase> hindrance(Subject original) {
+        return context.whyVolumesAreBusy(original)
+                .filter(_ -> original instanceof Entity.Volume)
+                .or(() ->
+                        Optional.of(Phrase.of("transfer.noCluster"))
+                                .filter(_ -> others().isEmpty()));
     }
 
     private List<SavedConnection> others() {
