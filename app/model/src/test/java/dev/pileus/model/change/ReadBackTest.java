@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -155,6 +156,28 @@ class ReadBackTest {
 
         assertThat(verdict(first)).isEqualTo(Verdict.NOT_CONFIRMED);
         assertThat(texts(second)).contains("The result is as planned. sent 0");
+        assertThat(sent).hasValue(1);
+    }
+
+    @Test
+    void aRetryAcceptsWhatTheUserChangedToMendAFailure() {
+        var mended = new AtomicBoolean();
+        var stated = new Check(_ -> mended.get() ? STOPPED : ResultFinding.holds());
+        StepPlan.Task start =
+                _ -> {
+                    if (!mended.get()) {
+                        throw new StepPlan.FailedException(Phrase.verbatim("A bad key."));
+                    }
+                };
+        var plan =
+                new Sample(
+                        List.of(
+                                step("create", new Send(sent, List.of(stated))),
+                                step("start", start)));
+        earlier = run(plan).states();
+        mended.set(true);
+
+        assertThat(run(plan).isDone()).isTrue();
         assertThat(sent).hasValue(1);
     }
 

@@ -144,11 +144,22 @@ public final class ReadBack {
         return new ResultReport(List.copyOf(findings), List.copyOf(checked), completed);
     }
 
-    /// Reads once, for a plan that has failed, and returns the definite differences.
+    /// Reads once, for a plan that has failed, and returns the definite differences. A retry does
+    /// not read again what holds now, since the user may change it to mend the failure.
     public List<ResultFinding> differences() {
-        poller.round(take(), Duration.ZERO).stream()
-                .filter(finding -> !finding.open())
-                .forEach(findings::add);
+        var taken = take();
+        var round = poller.round(taken, Duration.ZERO);
+        for (int index = 0; index < taken.size(); index++) {
+            var finding = round.get(index);
+            if (finding.open()) {
+                continue;
+            }
+            findings.add(finding);
+            if (!finding.isProblem()) {
+                var confirmed = taken.get(index).postcondition();
+                completedSteps.values().forEach(ofStep -> ofStep.remove(confirmed));
+            }
+        }
         return confirm().of(ResultFinding.Kind.DIFFERS);
     }
 
