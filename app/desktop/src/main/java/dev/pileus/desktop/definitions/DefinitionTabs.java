@@ -10,7 +10,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.History;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -175,7 +175,7 @@ public final class DefinitionTabs {
     }
 
     private Optional<Usage> ask(String member, String pool) {
-        return Calls.attempt(() -> context.server().storagePools().usage(member, pool).space());
+        return Reads.attempt(() -> context.server().storagePools().usage(member, pool).space());
     }
 
     private static Node usage(Fill fill, Messages messages) {

@@ -9,7 +9,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -84,7 +84,7 @@ final class NetworkTabs {
         if (image.members().isEmpty()) {
             return List.of(read(network, image.server().environment().serverName(), ""));
         }
-        return Calls.each(image.members(), member -> Stream.of(read(network, member)));
+        return Reads.each(image.members(), member -> Stream.of(read(network, member)));
     }
 
     private LinkState read(Entity.Network network, MemberImage member) {

@@ -4,7 +4,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
@@ -51,8 +51,8 @@ public record DefinitionSurvey(
                         .filter(member ->
                                 image.member(member).filter(one -> !one.isSilent()).isPresent())
                         .toList();
-        return Calls.byKey(
-                answering, member -> Calls.attempt(() -> request.shareOf(server, member)));
+        return Reads.byKey(
+                answering, member -> Reads.attempt(() -> request.shareOf(server, member)));
     }
 
     /// Returns the members where a pool or network is not created. A member whose state was not

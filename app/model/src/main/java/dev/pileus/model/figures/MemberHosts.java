@@ -5,7 +5,7 @@ import dev.pileus.api.Server.ServerEnvironment;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.store.ClusterImage;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +101,7 @@ public final class MemberHosts {
     private Entry renewed(Entry old, boolean clustered) {
         var target = clustered ? old.member() : "";
         var host =
-                Calls.attempt(() -> source.software(target))
+                Reads.attempt(() -> source.software(target))
                         .filter(software -> !software.serverVersion().isEmpty())
                         .map(software ->
                                 new MemberHost(
@@ -112,7 +112,7 @@ public final class MemberHosts {
                                                                 == software.serverPid())
                                                 .flatMap(MemberHost::hardware)
                                                 .or(() ->
-                                                        Calls.attempt(
+                                                        Reads.attempt(
                                                                 () -> source.hardware(target)))));
         return new Entry(old.member(), host, time.instant());
     }

@@ -30,7 +30,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
 import dev.pileus.client.login.internal.LoginProblem;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.server.AccessList;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.server.Capabilities.Listing;
@@ -301,7 +301,7 @@ public final class ClientSource implements ClusterSource {
     }
 
     private static boolean leads(MemberCalls members, String name) {
-        return Calls.ifFound(() -> members.get(name).value().isLeader()).orElse(false);
+        return Reads.ifFound(() -> members.get(name).value().isLeader()).orElse(false);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.pileus.model.internal.definitions;
 import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class PoolErasures {
     /// @throws dev.pileus.client.ClientException if a member's settings cannot be read
     public static List<String> read(ServerApi server, String pool, List<String> members) {
         return of(
-                Calls.byKey(
+                Reads.byKey(
                         members,
                         member ->
                                 Optional.of(server.storagePools().getAt(member, pool))

@@ -2,7 +2,7 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -30,7 +30,7 @@ record InstanceReads(Reading reading) {
         }
         var calls = reading.server().instances();
         // The member that an instance has just left can answer 404, too.
-        return Calls.ifFound(() -> calls.get(key.project(), key.name()).value())
+        return Reads.ifFound(() -> calls.get(key.project(), key.name()).value())
                 .or(() -> Optional.ofNullable(all().get(key)));
     }
 

@@ -5,7 +5,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.state.ApiObserver;
 import dev.pileus.model.internal.ties.BridgeForwards;
@@ -70,7 +70,7 @@ public final class BridgeObserver implements ApiObserver {
                         .filter(nic -> answers(image, nic))
                         .findFirst()
                         .flatMap(nic ->
-                                Calls.attempt(() ->
+                                Reads.attempt(() ->
                                         api.networks()
                                                 .getAt(
                                                         project,
@@ -104,7 +104,7 @@ public final class BridgeObserver implements ApiObserver {
         var leases =
                 Optional.of(network)
                         .filter(_ -> image.members().stream().allMatch(MemberImage::answers))
-                        .flatMap(_ -> Calls.attempt(() -> leases(api, network, nics)));
+                        .flatMap(_ -> Reads.attempt(() -> leases(api, network, nics)));
         var leased = new AddressBook(nics, leases.orElse(List.of()), Map.of());
         var withStrayTarget =
                 forwards.stream()

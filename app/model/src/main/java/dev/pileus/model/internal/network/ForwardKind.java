@@ -6,7 +6,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.resource.SharedConfig;
 import java.util.List;
@@ -97,7 +97,7 @@ public record ForwardKind() implements ListenerKind<ForwardKind.Id, ForwardKind.
 
     /// Returns the request that adds a port to a forward, or creates the forward with it; blocks.
     public ResourceRequest publish(ServerApi server, Id id, JsonFields port) {
-        return Calls.ifFound(() -> read(server, id))
+        return Reads.ifFound(() -> read(server, id))
                 .<ResourceRequest>map(present ->
                         new ResourceRequest.Edit(id, present.value().with(port), present.etag()))
                 .orElseGet(() -> new ResourceRequest.Create(id, Update.EMPTY.with(port)));

@@ -5,7 +5,7 @@ import dev.pileus.api.Network;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.SharedConfig;
@@ -122,7 +122,7 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
     private List<NetworkItem> list(
             ServerApi server, List<Network> networks, Function<Network, String> project) {
         var owners = networks.stream().filter(this::hasCollection).toList();
-        return Calls.each(owners, one -> entries(server, one, project.apply(one)).stream()).stream()
+        return Reads.each(owners, one -> entries(server, one, project.apply(one)).stream()).stream()
                 .sorted(
                         Comparator.comparing(
                                 one -> one.id().name() + " " + one.id().member(),
@@ -148,7 +148,7 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
     /// Lists the items of one network; blocks.
     default List<NetworkItem> entries(ServerApi server, Network network, String project) {
         var path = collection(network.name());
-        return Calls.ifFound(() -> server.collections().list(path, project, ObjectNode.class))
+        return Reads.ifFound(() -> server.collections().list(path, project, ObjectNode.class))
                 .orElse(List.of())
                 .stream()
                 .map(entry ->

@@ -7,7 +7,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -85,7 +85,7 @@ public record NetworkSurvey(
                 Optional.of(network)
                         .filter(one -> one.type().equals("ovn"))
                         .flatMap(_ ->
-                                Calls.attempt(() ->
+                                Reads.attempt(() ->
                                         state(
                                                 server,
                                                 List.of("networks", network.name()),
@@ -169,7 +169,7 @@ public record NetworkSurvey(
     }
 
     static <K, V> Map<K, V> readEach(Stream<K> keys, Function<K, V> read) {
-        return Calls.byKey(keys.toList(), key -> Calls.attempt(() -> read.apply(key)));
+        return Reads.byKey(keys.toList(), key -> Reads.attempt(() -> read.apply(key)));
     }
 
     /// Returns the pause before the next survey, which grows with the requests that one causes.

@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.state.Availability.Item;
 import dev.pileus.model.internal.state.Availability.Kind;
 import dev.pileus.model.internal.state.Availability.State;
@@ -150,7 +150,7 @@ final class AvailabilityObserver implements ApiObserver {
     }
 
     private static boolean exists(ServerApi api, String member, String hostInterface) {
-        return Calls.ifFound(() -> api.networks().state(Project.DEFAULT, hostInterface, member))
+        return Reads.ifFound(() -> api.networks().state(Project.DEFAULT, hostInterface, member))
                 .isPresent();
     }
 }

@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.store.InstanceKey;
@@ -38,7 +38,7 @@ record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List
     }
 
     static Optional<InstanceReading> find(ServerApi server, InstanceKey key) {
-        return Calls.ifFound(() -> read(server, key));
+        return Reads.ifFound(() -> read(server, key));
     }
 
     static Optional<Map.Entry<String, Map<String, String>>> rootDisk(

@@ -5,7 +5,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -82,7 +82,7 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
     Optional<List<String>> storedBackups(ServerApi server) {
         var path = Exportable.of(this).source().path("backups");
         var calls = server.collections().at(volume.location());
-        return Calls.attempt(() -> calls.list(path, volume.project(), JsonNode.class))
+        return Reads.attempt(() -> calls.list(path, volume.project(), JsonNode.class))
                 .map(all ->
                         all.stream().map(one -> one.path("name").asString("")).sorted().toList());
     }

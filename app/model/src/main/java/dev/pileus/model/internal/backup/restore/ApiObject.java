@@ -5,7 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -58,7 +58,7 @@ record ApiObject(List<String> path, String project, String member) {
     }
 
     Optional<ObjectNode> find(ServerApi server) {
-        return Calls.ifFound(() -> get(server).value());
+        return Reads.ifFound(() -> get(server).value());
     }
 
     /// Returns the object on the server, for the read-back.

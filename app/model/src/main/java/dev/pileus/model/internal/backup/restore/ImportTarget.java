@@ -2,7 +2,7 @@ package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.internal.planning.Footprint;
@@ -48,6 +48,6 @@ public record ImportTarget(String project, String name, String pool, String memb
 
     /// Returns the instance that has this name now; blocks.
     Optional<Instance> findInstance(ServerApi server) {
-        return Calls.ifFound(() -> server.instances().get(project, name).value());
+        return Reads.ifFound(() -> server.instances().get(project, name).value());
     }
 }

@@ -16,7 +16,7 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -140,12 +140,12 @@ record ArchiveDownload(
     private Optional<String> serverError(BackupCandidate one) {
         var url = "/1.0/" + String.join("/", one.source().path());
         var urls = List.of(url, url + "?project=" + one.project());
-        return Calls.attempt(api.operations()::list).orElse(List.of()).stream()
+        return Reads.attempt(api.operations()::list).orElse(List.of()).stream()
                 .filter(operation ->
                         operation.description().matches("(?i).*back(ing )?up.*")
                                 && !Collections.disjoint(operation.entityUrls(), urls))
                 .max(Comparator.comparing(Operation::createdAt))
-                .flatMap(last -> Calls.attempt(() -> api.operations().await(last, WIND_UP)))
+                .flatMap(last -> Reads.attempt(() -> api.operations().await(last, WIND_UP)))
                 .map(end -> end instanceof OperationOutcome.Failed(var _, var text) ? text : null);
     }
 

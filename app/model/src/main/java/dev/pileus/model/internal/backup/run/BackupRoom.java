@@ -5,7 +5,7 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -60,7 +60,7 @@ record BackupRoom(
                 survey.candidates().stream()
                         .filter(one -> !sizes.containsKey(one.label()))
                         .toList();
-        Calls.byKey(others, one -> usage(api, one))
+        Reads.byKey(others, one -> usage(api, one))
                 .forEach((one, size) -> sizes.put(one.label(), size));
         var staged =
                 survey.candidates().stream()
@@ -76,7 +76,7 @@ record BackupRoom(
                                         Collectors.mapping(
                                                 BackupCandidate::label, Collectors.toList())));
         var memberFree =
-                Calls.byKey(
+                Reads.byKey(
                         staged.keySet(),
                         member ->
                                 StagingSpace.read(
@@ -132,7 +132,7 @@ record BackupRoom(
 
     private static Optional<Long> usage(ServerApi api, BackupCandidate one) {
         var source = one.source();
-        return Calls.attempt(() ->
+        return Reads.attempt(() ->
                         api.collections()
                                 .at(source.member())
                                 .get(source.path("state"), one.project(), JsonNode.class)

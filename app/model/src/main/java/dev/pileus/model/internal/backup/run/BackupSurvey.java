@@ -14,7 +14,7 @@ import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.SavedSettings;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -69,7 +69,7 @@ record BackupSurvey(
         var reachable =
                 listed.isEmpty()
                         ? Map.of("", server.config())
-                        : Calls.byKey(online, member -> probe(api, member));
+                        : Reads.byKey(online, member -> probe(api, member));
         var inventory = ScopeContents.read(api, scope, reads);
         var view = BackupAccess.check(api, server, inventory, reads);
         var settings =
@@ -156,10 +156,10 @@ record BackupSurvey(
     private static void omitBuckets(ServerApi api, ScopeContents inventory, SurveyReads reads) {
         for (var pool : inventory.pools()) {
             // A pool whose driver has no buckets refuses the list.
-            Calls.each(
+            Reads.each(
                             inventory.owners("features.storage.buckets"),
                             project ->
-                                    Calls.attempt(() -> api.volumes().buckets(project, pool.name()))
+                                    Reads.attempt(() -> api.volumes().buckets(project, pool.name()))
                                             .orElse(List.of())
                                             .stream())
                     .forEach(bucket ->

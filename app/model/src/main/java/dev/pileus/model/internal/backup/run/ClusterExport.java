@@ -9,7 +9,7 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.backup.store.BackupAttachment;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.SavedSettings;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +80,7 @@ record ClusterExport(
 
     /// Asks again, since servers also answer 404 for an image whose file they have lost.
     private boolean isDeleted(Image image) {
-        return Calls.attempt(() -> api.images().list(image.project()))
+        return Reads.attempt(() -> api.images().list(image.project()))
                 .filter(all ->
                         all.stream()
                                 .noneMatch(one -> one.fingerprint().equals(image.fingerprint())))

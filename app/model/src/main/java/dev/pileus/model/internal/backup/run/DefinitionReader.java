@@ -9,7 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.Resource;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.server.Capabilities;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +33,13 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                                         || one.name().equals(Project.DEFAULT))
                         .toList();
         var profiles =
-                Calls.each(
+                Reads.each(
                         inventory.owners("features.profiles"),
                         owner -> list(List.of("profiles"), owner, Profile.class));
         // The default project also holds the uplinks of the other projects' networks.
         var networkOwners = withDefault(inventory.owners("features.networks"));
         var networks =
-                Calls.each(
+                Reads.each(
                         networkOwners,
                         owner ->
                                 list(List.of("networks"), owner, Network.class)
@@ -48,25 +48,25 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                 survey.members().isEmpty() || !capabilities().hasClusterGroups()
                         ? List.<ClusterGroup>of()
                         : readShared("cluster/groups", api.groups()::list).orElse(List.of());
-        var ofNetworks = Calls.each(networks, this::below);
+        var ofNetworks = Reads.each(networks, this::below);
         var resources =
                 Stream.of(
                         integrations(ofNetworks),
-                        Calls.each(
+                        Reads.each(
                                 networkOwners,
                                 owner ->
                                         entries(
                                                 "network_address_set",
                                                 owner,
                                                 "network-address-sets")),
-                        Calls.each(
+                        Reads.each(
                                 networkOwners,
                                 owner -> entries("network_acl", owner, "network-acls")),
-                        Calls.each(
+                        Reads.each(
                                 withDefault(inventory.owners("features.networks.zones")),
                                 this::zones),
                         ofNetworks,
-                        Calls.each(projects, this::placementGroups));
+                        Reads.each(projects, this::placementGroups));
         return new BackupDefinitions(
                 projects,
                 profiles,
@@ -130,7 +130,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
             List<String> locations,
             Map<String, String> shared,
             Function<String, Map<String, String>> read) {
-        return Calls.byKey(
+        return Reads.byKey(
                 locations.stream().filter(survey.reachable()::containsKey).toList(),
                 member ->
                         readShared(
@@ -144,7 +144,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
 
     /// Reads what only an administrator is sure to see.
     private <T> Optional<T> readShared(String path, Supplier<T> request) {
-        return survey.hidesSettings() ? Calls.attempt(request) : reads.get(path, request);
+        return survey.hidesSettings() ? Reads.attempt(request) : reads.get(path, request);
     }
 
     private Stream<Resource> below(Network network) {

@@ -9,7 +9,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ record ScopeContents(
                         .filter(pool -> !pool.status().equals("Pending"))
                         .toList();
         var volumes =
-                Calls.each(
+                Reads.each(
                         owners(projects, scope, OWN_VOLUMES),
                         owner ->
                                 pools.stream()
@@ -80,7 +80,7 @@ record ScopeContents(
             if (!(failed.failure() instanceof Failure.NotTrusted)) {
                 throw failed;
             }
-            return Calls.each(
+            return Reads.each(
                     projects,
                     one ->
                             api

@@ -8,7 +8,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.SavedSettings;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
                 local,
                 members,
                 seesSettings ? clients() : List.of(),
-                Calls.each(inventory.owners("features.images"), this::images));
+                Reads.each(inventory.owners("features.images"), this::images));
     }
 
     private Map<String, String> keys(Map<String, String> config, boolean local) {

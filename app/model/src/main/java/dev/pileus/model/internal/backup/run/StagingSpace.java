@@ -4,7 +4,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
-import dev.pileus.model.internal.calls.Calls;
+import dev.pileus.model.internal.calls.Reads;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ record StagingSpace(long free, boolean inferred) {
         if (volume.length == 2) {
             var path =
                     new ExportSource(Project.DEFAULT, volume[0], member, volume[1]).path("state");
-            return Calls.attempt(() ->
+            return Reads.attempt(() ->
                             api.collections()
                                     .at(member)
                                     .get(path, Project.DEFAULT, JsonNode.class)
@@ -50,7 +50,7 @@ record StagingSpace(long free, boolean inferred) {
                 .filter(pool -> pool.driver().equals("dir"))
                 .map(StoragePool::name)
                 .filter(pool ->
-                        Calls.attempt(() -> api.storagePools().getAt(member, pool))
+                        Reads.attempt(() -> api.storagePools().getAt(member, pool))
                                 .filter(own ->
                                         own.config()
                                                 .getOrDefault("source", "")
@@ -62,7 +62,7 @@ record StagingSpace(long free, boolean inferred) {
     }
 
     static Optional<Long> poolFree(ServerApi api, String member, String pool) {
-        return Calls.attempt(() -> api.storagePools().usage(member, pool).space())
+        return Reads.attempt(() -> api.storagePools().usage(member, pool).space())
                 .filter(space -> space.total() > 0)
                 .map(space -> space.total() - space.used());
     }

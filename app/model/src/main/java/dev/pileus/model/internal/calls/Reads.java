@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends requests that may be refused, or several at once. All methods block.
-public final class Calls {
-    private static final Logger LOG = LoggerFactory.getLogger(Calls.class);
+public final class Reads {
+    private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
     private static final int AT_ONCE = 8;
 
-    private Calls() {}
+    private Reads() {}
 
     /// Returns the result of a request; empty for a 404. Throws any other failure.
     public static <T> Optional<T> ifFound(Supplier<T> request) {
