@@ -52,7 +52,8 @@ class PackageCyclesTest {
                     "scriptlet",
                     "services",
                     "change",
-                    "readback");
+                    "readback",
+                    "calls");
 
     @ArchTest
     static void packagesHaveNoCycles(JavaClasses classes) {
