@@ -7,23 +7,28 @@ import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How a running instance is reached at one moment.
 ///
 /// @param reports false for a virtual machine whose agent does not answer
-/// @param addresses the global addresses of its NICs, as the guest reports them
+/// @param addresses the global addresses of each NIC that has any, as the guest reports them
 /// @param ports the published ports that lead to it
 record Connectivity(
-        Instance instance, boolean reports, List<String> addresses, List<PublishedPort> ports) {
+        Instance instance, boolean reports, Map<String, List<String>> addresses, List<PublishedPort> ports) {
     Connectivity {
-        addresses = List.copyOf(addresses);
+        addresses = Map.copyOf(addresses);
         ports = List.copyOf(ports);
     }
 
@@ -31,11 +36,12 @@ record Connectivity(
         var nics = PublishedPort.devices(instance, "nic").toList();
         if (nics.isEmpty()) {
             return new Connectivity(
-                    instance, true, List.of(), PublishedPort.to(instance, Set.of(), reading));
+                    instance, true, Map.of(), PublishedPort.to(instance, Set.of(), reading));
         }
         var state = new InstanceReads(reading).state(InstanceKey.of(instance));
         boolean reports = !instance.isVirtualMachine() || state.processes() > 0;
-        var held = new HashSet<>(addresses(state, _ -> true));
+        var held = new HashSet<String>();
+        addresses(state, _ -> true).values().forEach(held::addAll);
         for (var nic : nics) {
             Stream.of("ipv4.address", "ipv6.address")
                     .map(key -> nic.getOrDefault(key, "").replaceFirst("/.*", ""))
@@ -45,7 +51,7 @@ record Connectivity(
         return new Connectivity(
                 instance,
                 reports,
-                reports ? addresses(state, one -> isNic(one, instance, nics)) : List.of(),
+                reports ? addresses(state, one -> isNic(one, instance, nics)) : Map.of(),
                 PublishedPort.to(instance, held, reading));
     }
 
@@ -60,26 +66,39 @@ record Connectivity(
                                 value -> !value.isEmpty() && value.equalsIgnoreCase(one.hwaddr()));
     }
 
-    private static List<String> addresses(
+    private static Map<String, List<String>> addresses(
             InstanceState state, Predicate<InstanceState.Interface> chosen) {
-        return state.network().values().stream()
-                .filter(chosen)
-                .flatMap(one -> one.addresses().stream())
-                .filter(one -> one.scope().equals("global"))
-                .map(one -> IpLiterals.normalized(one.address()))
-                .toList();
+        var byName = new HashMap<String, List<String>>();
+        state.network().forEach((name, one) -> {
+            var global =
+                    one.addresses().stream()
+                            .filter(address -> address.scope().equals("global"))
+                            .map(address -> IpLiterals.normalized(address.address()))
+                            .toList();
+            if (chosen.test(one) && !global.isEmpty()) {
+                byName.put(name, global);
+            }
+        });
+        return byName;
     }
 
     /// Returns what has been lost since `before`; empty if nothing.
     ///
     /// @param announced whether the plan has announced the loss of a listen address
-    Optional<ResultFinding> loss(Connectivity before, Predicate<String> announced) {
+    Optional<ResultFinding> loss(Connectivity before, Predicate<String> announced, Reading now) {
         var lost =
                 before.ports.stream()
                         .filter(port -> ports.stream().noneMatch(port::isSameEntrance))
                         .filter(port -> !port.isAnnounced(announced))
                         .toList();
-        var left = lost.stream().filter(port -> port.isOutOfReach(instance)).toList();
+        // The new member may publish the same port, to an address that the guest has yet to take.
+        var targets = lost.stream().map(PublishedPort::target).collect(Collectors.toSet());
+        var waiting = PublishedPort.to(instance, targets, now);
+        var left =
+                lost.stream()
+                        .filter(port -> port.isOutOfReach(instance))
+                        .filter(port -> waiting.stream().noneMatch(port::isSameEntrance))
+                        .toList();
         if (!left.isEmpty()) {
             var member = left.getFirst().member();
             return Optional.of(
@@ -100,38 +119,43 @@ record Connectivity(
                 .or(() -> lost.stream().findFirst().map(port -> lostTarget(port, lost)));
     }
 
-    /// Asks for an IPv4 address if there was one, since an IPv6 address comes without DHCP.
+    /// Asks each NIC for an IPv4 address if it had one, since an IPv6 address comes without DHCP.
+    /// The guest may have renamed a NIC, so nothing is lost while as many have an address.
     private Optional<ResultFinding> lostAddress(Connectivity before) {
-        return before.addresses.stream()
-                .filter(address -> !isIpv6(address))
-                .findFirst()
-                .or(() -> before.addresses.stream().findFirst())
-                .filter(address -> !hasAddressLike(address))
-                .map(address ->
-                        reports
-                                ? ResultFinding.differs(
-                                        Phrase.of("readback.address", title(), address),
-                                        Phrase.of("readback.address.remedy"))
-                                : ResultFinding.notConfirmed(
-                                        Phrase.of("readback.address.unknown", title()),
-                                        Phrase.of("readback.address.noAgent")))
-                .map(ResultFinding::soFar);
+        for (var nic : new TreeMap<>(before.addresses).entrySet()) {
+            var had = Collections.min(nic.getValue(), Comparator.comparing(Connectivity::isIpv6));
+            var holders = holdersOfOneLike(had);
+            if (!holders.contains(nic.getKey())
+                    && holders.size() < before.holdersOfOneLike(had).size()) {
+                return Optional.of(
+                        missing(
+                                Phrase.of("readback.address", title(), had, nic.getKey()),
+                                Phrase.of("readback.address.remedy")));
+            }
+        }
+        return Optional.empty();
     }
 
     private ResultFinding lostTarget(PublishedPort first, List<PublishedPort> lost) {
-        var text = Phrase.of("readback.port.target", names(lost), title(), first.target());
-        if (!reports) {
-            return ResultFinding.notConfirmed(
-                            Phrase.of("readback.address.unknown", title()),
-                            Phrase.of("readback.address.noAgent"))
-                    .soFar();
-        }
-        var finding = ResultFinding.differs(text, Phrase.of("readback.port.target.remedy"));
-        return hasAddressLike(first.target()) ? finding : finding.soFar();
+        return missing(
+                Phrase.of("readback.port.target", names(lost), title(), first.target()),
+                Phrase.of("readback.port.target.remedy"));
     }
 
-    private boolean hasAddressLike(String other) {
-        return addresses.stream().anyMatch(address -> isIpv6(address) == isIpv6(other));
+    /// Returns the finding for an address that the guest may still take.
+    private ResultFinding missing(Phrase text, Phrase remedy) {
+        var unknown =
+                ResultFinding.notConfirmed(
+                        Phrase.of("readback.address.unknown", title()),
+                        Phrase.of("readback.address.noAgent"));
+        return (reports ? ResultFinding.differs(text, remedy) : unknown).soFar();
+    }
+
+    private List<String> holdersOfOneLike(String other) {
+        return addresses.entrySet().stream()
+                .filter(nic -> nic.getValue().stream().anyMatch(one -> isIpv6(one) == isIpv6(other)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static boolean isIpv6(String address) {

@@ -170,7 +170,7 @@ public final class ExpectedInstance implements Postcondition {
             return placed;
         }
         var has = Connectivity.read(instance, now);
-        return has.loss(had, terms.announced())
+        return has.loss(had, terms.announced(), now)
                 .or(() -> Optional.of(placed).filter(one -> one.kind() == ResultFinding.Kind.NOTED))
                 .or(() -> has.movedProxies(had, terms.announced()))
                 .orElseGet(() ->

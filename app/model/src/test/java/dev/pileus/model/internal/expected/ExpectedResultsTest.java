@@ -22,8 +22,10 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -154,7 +156,31 @@ class ExpectedResultsTest {
         is(WEB, 1, ADDRESS);
 
         assertThat(after(MOVED, () -> is(WEB.on("m2"), 1, "fd00::5")))
-                .isEqualTo("DIFFERS web runs, but has no address (it had 10.0.0.5).");
+                .isEqualTo("DIFFERS web runs, but has no address on eth0 (it had 10.0.0.5).");
+    }
+
+    @Test
+    void theAddressOfAnotherNicDoesNotReplaceALostOne() {
+        is(WEB, 1, ADDRESS, "eth1=10.9.0.5");
+        assertThat(after(MOVED, () -> is(WEB.on("m2"), 1, "eth1=10.9.0.5")))
+                .isEqualTo("DIFFERS web runs, but has no address on eth0 (it had 10.0.0.5).");
+
+        is(WEB, 1, ADDRESS);
+        assertThat(after(MOVED, () -> is(WEB.on("m2"), 1, "renamed=" + ADDRESS)))
+                .startsWith("HOLDS");
+    }
+
+    @Test
+    void theSameForwardOnTheTargetWaitsForItsAddress() {
+        is(WEB, 1, "10.0.0.4", ADDRESS);
+        forwardsOn("m1", "m2");
+        Runnable moves =
+                () -> {
+                    is(WEB.on("m2"), 1, "10.0.0.4");
+                    server.answers("/1.0/instances/web/state", state(1, "10.0.0.4", ADDRESS));
+                };
+
+        assertThat(after(MOVED, moves)).endsWith("1 published port leads to it.");
     }
 
     @Test
@@ -328,14 +354,21 @@ class ExpectedResultsTest {
 
     private void is(Guest guest, int processes, String... addresses) {
         is(guest);
-        var listed =
-                List.of(addresses).stream()
-                        .map(one -> "{\"scope\":\"global\",\"address\":\"" + one + "\"}")
-                        .collect(Collectors.joining(","));
-        answer(
-                "/1.0/instances/web/state",
-                "{\"processes\":%d,\"network\":{\"eth0\":{\"host_name\":\"veth1\",\"addresses\":[%s]}}}"
-                        .formatted(processes, listed));
+        answer("/1.0/instances/web/state", state(processes, addresses));
+    }
+
+    /// Returns a state with addresses, each of which is on `eth0` unless it starts with `NAME=`.
+    private static String state(int processes, String... addresses) {
+        var byName = new HashMap<String, List<Object>>();
+        for (var one : addresses) {
+            var parts = (one.contains("=") ? one : "eth0=" + one).split("=", 2);
+            byName.computeIfAbsent(parts[0], _ -> new ArrayList<>())
+                    .add(Map.of("scope", "global", "address", parts[1]));
+        }
+        var network = new HashMap<String, Object>();
+        byName.forEach(
+                (name, held) -> network.put(name, Map.of("host_name", "veth", "addresses", held)));
+        return json(Map.of("processes", processes, "network", network));
     }
 
     private void forwardsOn(String... members) {
