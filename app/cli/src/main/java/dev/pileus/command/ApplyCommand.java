@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "apply",
         description = {
             "Computes a saved plan again, and runs it if its consequences are the same.",
-            "Exits with 0 when done, 1 on failure, 3 if the consequences differ or the plan was applied before, and 4 if it is refused or not confirmed."
+            "Exits with 0 when done, 1 on failure, 3 if the consequences differ or the plan was applied before, 4 if it is refused or not confirmed, 5 if the result differs, and 6 if it cannot be read."
         })
 final class ApplyCommand extends ConsoleCommand {
     /// The exit status when the plan file does not match the cluster's current state, or was

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `apply` reports a move after which the instance does not keep running.
+/// `apply` reports a move after which the instance does not keep running, or cannot be read.
 @RealIncus
 class ApplyResultIT {
     @TempDir private Path directory;
@@ -20,17 +21,7 @@ class ApplyResultIT {
     void exitsWithItsOwnStatusIfAResultDiffers(IncusCluster cluster) {
         cluster.tidy();
         try {
-            cluster.launch("web", "m1");
-            var file = directory.resolve("plan.yaml").toString();
-            var socket = "--connect=unix:" + cluster.socket("m1");
-            var planned =
-                    InProcessCommand.in(directory)
-                            .run("plan", "move", "web", "--to", "m2", socket, "-o", file);
-            assertThat(planned.out()).contains("Expected afterwards: web runs on m2.");
-
-            var applied =
-                    ScopedValue.where(ReadBack.TIMER, new StopsInFirstPause(cluster))
-                            .call(() -> InProcessCommand.in(directory).run("apply", file, "--yes"));
+            var applied = moveToM2(cluster, () -> cluster.client("stop", "--force", "web"));
 
             assertThat(applied.status()).as(applied.toString()).isEqualTo(5);
             assertThat(applied.out())
@@ -41,12 +32,35 @@ class ApplyResultIT {
         }
     }
 
-    private static final class StopsInFirstPause implements Poller.Timer {
-        private final IncusCluster cluster;
+    @Test
+    void exitsWithAnotherIfTheTargetFallsSilent(@OwnCluster IncusCluster cluster) {
+        var applied = moveToM2(cluster, () -> cluster.stopDaemon("m2"));
+
+        assertThat(applied.status()).as(applied.toString()).isEqualTo(6);
+        assertThat(applied.out())
+                .contains("The change was sent, but its result is not confirmed.")
+                .doesNotContain("web is on m2.");
+    }
+
+    private InProcessCommand.Result moveToM2(IncusCluster cluster, Runnable beforeReading) {
+        cluster.launch("web", "m1");
+        var file = directory.resolve("plan.yaml").toString();
+        var socket = "--connect=unix:" + cluster.socket("m1");
+        var planned =
+                InProcessCommand.in(directory)
+                        .run("plan", "move", "web", "--to", "m2", socket, "-o", file);
+        assertThat(planned.out()).contains("Expected afterwards: web runs on m2.");
+
+        return ScopedValue.where(ReadBack.TIMER, new ActsInFirstPause(beforeReading))
+                .call(() -> InProcessCommand.in(directory).run("apply", file, "--yes"));
+    }
+
+    private static final class ActsInFirstPause implements Poller.Timer {
+        private final Runnable action;
         private volatile Duration now = Duration.ZERO;
 
-        StopsInFirstPause(IncusCluster cluster) {
-            this.cluster = cluster;
+        ActsInFirstPause(Runnable action) {
+            this.action = action;
         }
 
         @Override
@@ -57,9 +71,10 @@ class ApplyResultIT {
         @Override
         public synchronized boolean pause(Duration length) {
             if (now.isZero()) {
-                cluster.client("stop", "--force", "web");
+                action.run();
             }
-            now = now.plus(length);
+            // Skips ahead, since each read of a silent member takes real time.
+            now = now.plus(length).plusSeconds(10);
             return true;
         }
     }
