@@ -162,7 +162,7 @@ public final class PlanRunner {
                 new ReadBack(
                         server,
                         progress::isStopped,
-                        () -> progress.tell(Phrase.of("readback.reading"), -1),
+                        what -> progress.tell(what, -1),
                         completedSteps.computeIfAbsent(plan, _ -> new ConcurrentHashMap<>()));
         long begun = System.nanoTime();
         Outcome outcome;

@@ -296,7 +296,7 @@ final class ApiClusterAccess implements ClusterAccess {
                             new ReadBack(
                                     api,
                                     Thread.currentThread()::isInterrupted,
-                                    () -> {},
+                                    _ -> {},
                                     new HashMap<>());
                     reading.expect(report.postconditions());
                     return reading.confirm(report.completed());

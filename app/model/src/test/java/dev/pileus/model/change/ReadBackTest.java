@@ -25,6 +25,7 @@ import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ class ReadBackTest {
     private final PlanRunner runner = new PlanRunner(server, () -> ConnectionMark.NONE);
     private final FakeTimer timer = new FakeTimer();
     private final AtomicInteger sent = new AtomicInteger();
+    private final List<String> told = new ArrayList<>();
     private Map<Object, State> earlier = Map.of();
     private boolean cancelsAfterSending;
 
@@ -227,6 +229,14 @@ class ReadBackTest {
     }
 
     @Test
+    void aLongWaitSaysWhatIsMissing() {
+        run(plan(_ -> STOPPED.soFar()));
+
+        assertThat(told)
+                .containsSubsequence("Reading the result back", "Still checking: web is stopped.");
+    }
+
+    @Test
     void aHundredStepsShareOneRead() {
         var reads = new AtomicInteger();
         var check =
@@ -335,7 +345,7 @@ class ReadBackTest {
     private final class Attempt implements PlannedChange.Progress {
         @Override
         public void tell(Phrase what, double share) {
-            // The outcome is what these tests look at.
+            told.add(ENGLISH.text(what));
         }
 
         @Override

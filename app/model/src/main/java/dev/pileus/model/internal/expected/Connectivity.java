@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 /// @param addresses the global addresses of each NIC that has any, as the guest reports them
 /// @param ports the published ports that lead to it
 record Connectivity(
-        Instance instance, boolean reports, Map<String, List<String>> addresses, List<PublishedPort> ports) {
+        Instance instance,
+        boolean reports,
+        Map<String, List<String>> addresses,
+        List<PublishedPort> ports) {
     Connectivity {
         addresses = Map.copyOf(addresses);
         ports = List.copyOf(ports);
@@ -69,16 +72,17 @@ record Connectivity(
     private static Map<String, List<String>> addresses(
             InstanceState state, Predicate<InstanceState.Interface> chosen) {
         var byName = new HashMap<String, List<String>>();
-        state.network().forEach((name, one) -> {
-            var global =
-                    one.addresses().stream()
-                            .filter(address -> address.scope().equals("global"))
-                            .map(address -> IpLiterals.normalized(address.address()))
-                            .toList();
-            if (chosen.test(one) && !global.isEmpty()) {
-                byName.put(name, global);
-            }
-        });
+        state.network()
+                .forEach((name, one) -> {
+                    var global =
+                            one.addresses().stream()
+                                    .filter(address -> address.scope().equals("global"))
+                                    .map(address -> IpLiterals.normalized(address.address()))
+                                    .toList();
+                    if (chosen.test(one) && !global.isEmpty()) {
+                        byName.put(name, global);
+                    }
+                });
         return byName;
     }
 
@@ -153,7 +157,8 @@ record Connectivity(
 
     private List<String> holdersOfOneLike(String other) {
         return addresses.entrySet().stream()
-                .filter(nic -> nic.getValue().stream().anyMatch(one -> isIpv6(one) == isIpv6(other)))
+                .filter(nic ->
+                        nic.getValue().stream().anyMatch(one -> isIpv6(one) == isIpv6(other)))
                 .map(Map.Entry::getKey)
                 .toList();
     }

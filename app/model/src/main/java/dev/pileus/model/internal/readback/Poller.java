@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,9 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
     record Due(Postcondition postcondition, Duration since) {}
 
     /// Returns the final finding of each postcondition.
-    List<ResultFinding> poll(List<Due> due) {
+    ///
+    /// @param activity is told one open finding in each round of a longer wait
+    List<ResultFinding> poll(List<Due> due, Consumer<Phrase> activity) {
         var findings = new ArrayList<ResultFinding>();
         settle(due);
         var start = timer.now();
@@ -64,6 +67,9 @@ public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
                 var one = open.get(index);
                 if (round.get(index).open()
                         && waited.compareTo(one.postcondition().timeout()) < 0) {
+                    if (next.isEmpty() && waited.compareTo(LONGEST_PAUSE) > 0) {
+                        activity.accept(Phrase.of("readback.waiting", round.get(index).text()));
+                    }
                     next.add(one);
                 } else {
                     findings.add(round.get(index));

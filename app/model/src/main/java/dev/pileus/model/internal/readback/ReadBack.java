@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -28,7 +29,7 @@ public final class ReadBack {
     private static final ScopedValue<Object> STEP = ScopedValue.newInstance();
 
     private final Poller poller;
-    private final Runnable onReading;
+    private final Consumer<Phrase> activity;
     private final Map<Object, List<Postcondition>> completedSteps;
     private final AtomicLong spentNanos = new AtomicLong();
     private final Queue<Due> due = new ConcurrentLinkedQueue<>();
@@ -37,16 +38,16 @@ public final class ReadBack {
 
     /// Creates the read-back of one run.
     ///
-    /// @param onReading is called when the reading starts
+    /// @param activity is told when the reading starts, and what it waits for
     /// @param completedSteps the postconditions of the steps that earlier attempts have completed,
     ///   with the baselines of that time; this run adds its own
     public ReadBack(
             ServerApi server,
             BooleanSupplier stopped,
-            Runnable onReading,
+            Consumer<Phrase> activity,
             Map<Object, List<Postcondition>> completedSteps) {
         this.poller = new Poller(server, TIMER.orElse(Timer.SYSTEM), stopped);
-        this.onReading = onReading;
+        this.activity = activity;
         this.completedSteps = completedSteps;
     }
 
@@ -138,8 +139,8 @@ public final class ReadBack {
     public ResultReport confirm(List<Remark> completed) {
         var taken = take();
         if (!taken.isEmpty()) {
-            onReading.run();
-            findings.addAll(timed(() -> poller.poll(taken)));
+            activity.accept(Phrase.of("readback.reading"));
+            findings.addAll(timed(() -> poller.poll(taken, activity)));
         }
         return new ResultReport(List.copyOf(findings), List.copyOf(checked), completed);
     }

@@ -326,7 +326,7 @@ class ExpectedResultsTest {
     }
 
     private ReadBack readBack() {
-        return timer.during(() -> new ReadBack(client, () -> false, () -> {}, new HashMap<>()));
+        return timer.during(() -> new ReadBack(client, () -> false, _ -> {}, new HashMap<>()));
     }
 
     private String after(Postcondition expected, Runnable change) {

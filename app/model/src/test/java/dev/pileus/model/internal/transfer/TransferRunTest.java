@@ -173,7 +173,7 @@ class TransferRunTest {
         var readBack =
                 new FakeTimer()
                         .during(() ->
-                                new ReadBack(sourceClient, () -> false, () -> {}, new HashMap<>()));
+                                new ReadBack(sourceClient, () -> false, _ -> {}, new HashMap<>()));
         var run =
                 new TransferRun(
                         survey(
