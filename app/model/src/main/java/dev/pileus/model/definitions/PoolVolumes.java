@@ -1,5 +1,6 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
@@ -18,15 +19,53 @@ import java.util.stream.Stream;
 /// @param image the snapshot of the cluster's state, which supplies the projects and the server's
 ///   capabilities
 public record PoolVolumes(ServerApi server, ClusterImage image) {
+    private static final String OWN_VOLUMES = "features.storage.volumes";
+
     /// Returns the custom volumes of a pool; blocks.
     ///
     /// @throws ClientException if a request fails
     public List<StorageVolume> custom(String pool) {
         return image.capabilities().listsAllProjects(Listing.VOLUMES)
-                ? server.volumes().listAll(pool)
-                : having("features.storage.volumes")
+                ? server.volumes().listAll(pool).stream()
+                        .map(one -> withProfiles(pool, one))
+                        .toList()
+                : having(OWN_VOLUMES)
                         .flatMap(project -> server.volumes().list(project, pool).stream())
                         .toList();
+    }
+
+    /// Adds the profiles that use a volume, which Incus omits when it lists all projects.
+    private StorageVolume withProfiles(String pool, StorageVolume volume) {
+        var profiles =
+                image.definitions().profiles().stream()
+                        .filter(profile -> uses(profile, pool, volume))
+                        .map(PoolVolumes::url);
+        return new StorageVolume(
+                volume.config(),
+                volume.description(),
+                volume.name(),
+                volume.type(),
+                Stream.concat(volume.usedBy().stream(), profiles).distinct().toList(),
+                volume.location(),
+                volume.contentType(),
+                volume.project(),
+                volume.createdAt());
+    }
+
+    private boolean uses(Profile profile, String pool, StorageVolume volume) {
+        return profile.devices().values().stream()
+                        .filter(disk -> pool.equals(disk.get("pool")))
+                        .map(disk -> disk.getOrDefault("source", "").split("/", -1)[0])
+                        .anyMatch(volume.name()::equals)
+                && image.definitions()
+                        .home(profile.project(), OWN_VOLUMES)
+                        .equals(volume.project());
+    }
+
+    private static String url(Profile profile) {
+        var query =
+                profile.project().equals(Project.DEFAULT) ? "" : "?project=" + profile.project();
+        return "/1.0/profiles/" + profile.name() + query;
     }
 
     /// Returns the custom volumes and the buckets of a pool; blocks.
