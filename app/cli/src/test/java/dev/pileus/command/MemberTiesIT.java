@@ -69,7 +69,14 @@ class MemberTiesIT {
             cluster.client("storage", "volume", "create", "default", "staging", "--target=m2");
             cluster.client(
                     "config", "set", "storage.backups_volume=default/staging", "--target=m2");
-            cluster.client("project", "create", "small", "-c", "limits.disk=19MiB");
+            cluster.client(
+                    "project",
+                    "create",
+                    "small",
+                    "-c",
+                    "limits.disk=19MiB",
+                    "-c",
+                    "restricted=true");
             cluster.client(
                     "storage",
                     "volume",
@@ -79,15 +86,22 @@ class MemberTiesIT {
                     "size=10MiB",
                     "--target=m2",
                     "--project=small");
+            cluster.client("storage", "volume", "create", "default", "shared", "--target=m2");
+            cluster.client("profile", "create", "sharing");
+            cluster.client(
+                    "profile device add sharing d disk pool=default source=shared path=/mnt"
+                            .split(" "));
 
             expect(
                     "plan remove m2",
                     ApplyCommand.REFUSED,
                     "Unset storage.backups_volume on m2",
                     "Raise limits.disk",
+                    "default/shared would stay on m2",
                     "golden");
 
             cluster.client("config", "unset", "storage.backups_volume", "--target=m2");
+            cluster.client("profile", "delete", "sharing");
             cluster.client("project", "set", "small", "limits.disk=20MiB");
             cluster.client("config", "set", "cluster.images_minimal_replica=2");
             expect("plan remove m2 -o " + file(), 0);
@@ -97,6 +111,8 @@ class MemberTiesIT {
                     "m2 has left",
                     "m2 is no longer a member");
             assertThat(cluster.client("image", "list")).contains("golden");
+            assertThat(cluster.client("storage", "volume", "list", "default", "--project=small"))
+                    .contains("data");
         }
     }
 

@@ -181,7 +181,7 @@ public final class VolumeCalls {
         boolean leavesMember = !volume.location().isEmpty() && !volume.location().equals(target);
         if (leavesMember && !volume.project().equals(Project.DEFAULT)) {
             var server = calls.send(ApiRequest.root("GET")).as(Server.class);
-            if (server.product() != Product.PILEUS) {
+            if (needsPull(server)) {
                 var creation = volumes("POST", volume.project(), place).query("target", target);
                 return pull(pool, current, creation, name, server.environment().certificate());
             }
@@ -200,6 +200,13 @@ public final class VolumeCalls {
         return calls.send(
                         volumes("POST", volume.project(), place).query("target", target).body(copy))
                 .accepted();
+    }
+
+    /// Incus 7 reads a plain copy from the right project, and lets no restricted project pull.
+    private static boolean needsPull(Server server) {
+        return server.product() == Product.INCUS
+                ? server.environment().serverVersion().matches("[0-6]\\..*")
+                : server.product() != Product.PILEUS;
     }
 
     /// Copies a volume between members by a pull migration, as between separate servers. On Incus
