@@ -6,7 +6,6 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
@@ -14,13 +13,10 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
-import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -45,7 +41,7 @@ public final class PlanService {
     private final PlanActivity activity;
     private final Tasks tasks;
     private final ClusterConnection connection;
-    private final Sources sources;
+    private final WindowPlanning planning;
     private final PlanRunner runner;
     private final Runnable refresh;
     private final Lifetime lifetime;
@@ -77,7 +73,7 @@ public final class PlanService {
         this.activity = new PlanActivity(activity, shell, lifetime, work);
         this.tasks = tasks;
         this.connection = sources.connection();
-        this.sources = sources;
+        this.planning = new WindowPlanning(shell, cluster, tasks, sources, lifetime);
         this.runner = PlanRunner.of(connection);
         this.refresh = refresh;
         this.lifetime = lifetime;
@@ -86,7 +82,7 @@ public final class PlanService {
 
     /// Returns what a form reads a request's needs from.
     public Sources sources() {
-        return sources;
+        return planning.sources();
     }
 
     public void propose(PlanRequest request) {
@@ -100,50 +96,16 @@ public final class PlanService {
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
     /// the cluster changes. If a change to the same entity is running, shows that change instead.
     public void propose(Proposal proposal) {
-        read(proposal, read -> propose(read.request(), options(read)));
-    }
-
-    /// Reads what the proposal still needs, in the background. A form therefore brings its facts
-    /// along: it closes, with no way back, unless the plan appears at once.
-    private void read(Proposal given, Consumer<Proposal> then) {
-        var image = cluster.image().get();
-        var proposal = given.with(Contexts.local(sources, image));
-        if (proposal.isRead(image)) {
-            then.accept(proposal);
-        } else if (!refuseIfReadOnly()) {
-            tasks.start(
-                    "read for a plan of " + proposal.request().subject().name(),
-                    lifetime,
-                    () -> proposal.read(sources, image),
-                    then,
-                    failure -> shell.tell(Tone.DANGER, ErrorTexts.of(failure)));
-        }
-    }
-
-    private List<PlanOption> options(Proposal proposal) {
-        return proposal.options(
-                sources.remote(),
-                this::imageFor,
-                failure -> shell.dialog().get().ifPresent(form -> form.showFailure(failure)));
+        planning.read(
+                proposal,
+                this::refuseIfReadOnly,
+                read -> propose(read.request(), planning.options(read)));
     }
 
     /// Opens the plan dialog for a plan file.
     public void propose(PlanApplication application, PlanningContext context) {
         var request = Requests.of(application.saved().request());
-        var option =
-                new PlanOption(
-                        Phrase.verbatim(""),
-                        () -> {
-                            var image = imageFor(request);
-                            var messages = shell.messages().get();
-                            return () -> application.plan(image, context, messages);
-                        },
-                        Optional.empty(),
-                        _ -> Optional.empty(),
-                        Optional.of(
-                                new PlanOption.Source(
-                                        request, Contexts.facts(imageFor(request), context))));
-        propose(request, List.of(option));
+        propose(request, List.of(planning.option(application, request, context)));
     }
 
     /// Sets what the dialog's Save button does.
@@ -197,22 +159,13 @@ public final class PlanService {
     /// Runs a request without confirmation; does nothing if nothing would change. Shows the plan
     /// dialog instead if the runner needs the consent of the user, as on a production cluster.
     public void run(Proposal proposal) {
-        read(
+        planning.read(
                 proposal,
+                this::refuseIfReadOnly,
                 read -> {
-                    var options = options(read);
-                    plan(options.getFirst(), plan -> run(read, options, plan));
+                    var options = planning.options(read);
+                    planning.plan(options.getFirst(), plan -> run(read, options, plan));
                 });
-    }
-
-    /// Computes a plan once; in the background if a placement scriptlet may have to run.
-    private void plan(PlanOption option, Consumer<PlannedChange> planned) {
-        new OptionPlanner(
-                        tasks,
-                        lifetime,
-                        planned,
-                        failure -> shell.tell(Tone.DANGER, ErrorTexts.of(failure)))
-                .plan(option, cluster.image().get());
     }
 
     private void run(Proposal proposal, List<PlanOption> options, PlannedChange plan) {
@@ -230,14 +183,6 @@ public final class PlanService {
         }
     }
 
-    /// Returns the cluster state to plan a request with. Only for a move does it include the
-    /// instances' disk usage, which changes every few seconds.
-    private ClusterImage imageFor(PlanRequest request) {
-        return Requests.plannable(request) instanceof InstanceRequest.Move
-                ? cluster.states().image().getValue()
-                : cluster.image().get();
-    }
-
     /// Returns a job whose retry skips the completed steps. A retry reruns the same plan, except
     /// that an undo is planned anew from the cluster's current state.
     private PlanJob resumable(Subject subject, List<PlanOption> options, boolean undoes) {
@@ -246,7 +191,7 @@ public final class PlanService {
                         .map(option ->
                                 option.retriedBy((shown, done) -> {
                                     var job = resumable(subject, options, undoes);
-                                    plan(
+                                    planning.plan(
                                             undoes
                                                     ? option
                                                     : option.repeating(
@@ -393,7 +338,7 @@ public final class PlanService {
         var option =
                 ended.options().getFirst().followedBy(ended.subject(), next, cluster.image()::get);
         var job = resumable(ended.subject(), List.of(option), next.isUndo());
-        plan(option, plan -> startOrPropose(job, plan));
+        planning.plan(option, plan -> startOrPropose(job, plan));
     }
 
     private void startOrPropose(PlanJob job, PlannedChange plan) {
