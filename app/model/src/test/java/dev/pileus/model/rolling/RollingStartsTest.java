@@ -55,7 +55,7 @@ class RollingStartsTest {
         assertThat(plan.obstacles()).isEmpty();
         assertThat(FakeConsole.texts(plan.cautions()))
                 .contains(
-                        "when web moves to m2",
+                        "after the move of web to m2",
                         "The forward 192.0.2.1 (port 80/tcp) of the bridge br stays on m1");
     }
 
