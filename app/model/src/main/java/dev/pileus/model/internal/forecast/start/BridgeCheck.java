@@ -121,21 +121,29 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
                                                 && one.instance()
                                                         .location()
                                                         .equals(arrival.target()))
-                                .filter(one ->
-                                        nicsOn(nic.link(), one.instance())
-                                                .anyMatch(its -> !its.isStaticFor(address)))
-                                .flatMap(one -> lease(address, one, bridge)))
+                                .flatMap(one ->
+                                        lease(address, one, bridge)
+                                                .filter(_ ->
+                                                        isDynamic(
+                                                                nic.link(),
+                                                                one.instance(),
+                                                                address))))
                 .map(Cause::inService);
+    }
+
+    private boolean isDynamic(String bridge, Instance instance, String address) {
+        return nicsOn(bridge, instance).anyMatch(nic -> !nic.isStaticFor(address));
     }
 
     private static Stream<Cause> lease(String address, Residents.Resident other, Bridge bridge) {
         var known = bridge.addresses().get(InstanceKey.of(other.instance()));
         return known == null
                 ? Stream.of(Cause.unread("plan.taken.leasesUnread", address))
-                : Stream.of(
+                : known.contains(address)
+                        ? Stream.of(
                                 Cause.certain(
                                         "plan.taken.lease", Cause.subject(address, other.title())))
-                        .filter(_ -> known.contains(address));
+                        : Stream.empty();
     }
 
     private Stream<Attachment> nicsOn(String bridge, Instance instance) {
