@@ -75,9 +75,15 @@ public record RemovalConditions(
                 == Availability.State.UNAVAILABLE) {
             return Optional.of(new RemovalObstacle(Cause.POOL, member, move.title(), move.pool()));
         }
-        return move.target()
-                .flatMap(_ -> image.definitions().project(move.volume().project()))
-                .flatMap(project -> exceededLimit(project, move))
+        var owner =
+                move.target().flatMap(_ -> image.definitions().project(move.volume().project()));
+        if (owner.filter(one -> isRestricted(one) && !one.name().equals(Project.DEFAULT))
+                        .isPresent()
+                && !new InternalCapabilities(image.server()).movesRestrictedVolumes()) {
+            return owner.map(
+                    one -> new RemovalObstacle(Cause.RESTRICTED, member, move.title(), one.name()));
+        }
+        return owner.flatMap(project -> exceededLimit(project, move))
                 .map(limit -> new RemovalObstacle(Cause.DISK_LIMIT, member, move.title(), limit));
     }
 
@@ -116,6 +122,10 @@ public record RemovalConditions(
                         .sum();
     }
 
+    private static boolean isRestricted(Project project) {
+        return Flags.isOn(project.config().getOrDefault("restricted", ""));
+    }
+
     private static long size(Map<String, String> config, String key) {
         return Sizes.parse(config.getOrDefault(key, "")).orElse(0);
     }
@@ -129,8 +139,7 @@ public record RemovalConditions(
                         .filter(one -> !Collections.disjoint(one.member().groups(), groups))
                         .map(MemberImage::name)
                         .toList();
-        return Flags.isOn(project.config().getOrDefault("restricted", ""))
-                        && usable.equals(List.of(member))
+        return isRestricted(project) && usable.equals(List.of(member))
                 ? Optional.of(new RemovalObstacle(Cause.GROUP, member, project.name(), allowed))
                 : Optional.empty();
     }

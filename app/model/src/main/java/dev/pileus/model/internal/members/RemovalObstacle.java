@@ -20,6 +20,7 @@ public record RemovalObstacle(Cause cause, String member, String subject, String
     public enum Cause {
         DAEMON_VOLUME,
         POOL,
+        RESTRICTED,
         DISK_LIMIT,
         IMAGES,
         UNLOCATED_IMAGES,

@@ -47,6 +47,11 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.PILEUS;
     }
 
+    /// Returns whether a volume of a restricted project can be copied to another member.
+    public boolean movesRestrictedVolumes() {
+        return server.product() != Product.LXD;
+    }
+
     /// Returns whether an import writes the zeros of a block volume too.
     public boolean importsZeros() {
         return server.product() == Product.LXD;

@@ -106,6 +106,22 @@ class RemovalConditionsTest {
                 .allMatch(text -> text.contains(key));
     }
 
+    @ParameterizedTest
+    @CsvSource({"LXD_6_9,true,1", "LXD_6_9,false,0", "INCUS_NEWEST,true,0"})
+    void aRestrictedProjectKeepsItsVolumesOnLxd(
+            Software software, String restricted, int expected) {
+        var image =
+                Scene.of(software, "m1", "m2", "m3")
+                        .extension("cluster_internal_custom_volume_copy")
+                        .pool("p", "dir")
+                        .project("blue", Map.of("restricted", restricted))
+                        .image();
+
+        assertThat(obstacles(image, volume("blue")))
+                .hasSize(expected)
+                .allMatch(text -> text.contains("restricted=false on the project blue"));
+    }
+
     @Test
     void aSingleReplicaOfAnImageBlocksIncusOnly() {
         assertThat(obstacles(scene.image("abcdef0123456789", "m3").image())).isEmpty();
