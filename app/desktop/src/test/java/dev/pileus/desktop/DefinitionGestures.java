@@ -182,8 +182,11 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
                     window().run("project.create");
                     window().type("#creation-name", "late");
                 },
-                () -> window().act("definition.delete", new Entity.Project("doomed")),
-                () -> window().act("definition.delete", network()));
+                () -> window().act("definition.delete", new Entity.Project("doomed")));
+    }
+
+    void deleteNetwork() {
+        window().act("definition.delete", network());
     }
 
     /// A project is in the database only.

@@ -218,7 +218,7 @@ class FailedGesturesIT {
         var home = user.home();
         furnish(user);
         definitions.furnish();
-        var others = definitions.whileAMemberIsDown();
+        var others = new ArrayList<>(definitions.whileAMemberIsDown());
         var snapshots = new SnapshotGestures(user);
         snapshots.beforeTheFailure();
         cluster.killDaemon(home);
@@ -230,7 +230,6 @@ class FailedGesturesIT {
                                 () -> user.act("rename", "old", "new"),
                                 () -> user.act("snapshot", "web", "friday"),
                                 () -> user.act("delete", "doomed"),
-                                () -> window.act("pool.delete", new Entity.StoragePool("unused")),
                                 () -> user.newVolume("cache"),
                                 () -> user.volume("copy", "old", "backup"),
                                 () -> user.volume("snapshot", "logs", "friday"),
@@ -247,6 +246,16 @@ class FailedGesturesIT {
         assertThat(user.offeredFor("runner")).doesNotContain("instance.stop", "instance.freeze");
         assertThat(user.offeredFor("web")).doesNotContain("instance.start");
         var refused = new ArrayList<WindowNotice>();
+        var postponed = new ArrayList<Runnable>();
+        Runnable deletePool = () -> window.act("pool.delete", new Entity.StoragePool("unused"));
+        if (cluster instanceof IncusCluster) {
+            postponed.addAll(List.of(deletePool, definitions::deleteNetwork));
+            postponed.forEach(gesture -> isRefusedBeforeItStarts(gesture, window));
+        } else {
+            deletePool.run();
+            refused.add(user.confirm(Tone.DANGER));
+            others.add(definitions::deleteNetwork);
+        }
         for (var gesture : others) {
             gesture.run();
             Optional.of(user.confirm())
@@ -266,6 +275,10 @@ class FailedGesturesIT {
         snapshots.afterItsReturn();
         failures.forEach(user::retry);
         refused.forEach(user::retry);
+        for (var gesture : postponed) {
+            gesture.run();
+            user.confirm(Tone.OK);
+        }
         definitions.verify();
         user.act("freeze", "runner");
         user.confirm(Tone.OK);
@@ -282,6 +295,13 @@ class FailedGesturesIT {
         assertThat(volumes(user))
                 .map(line -> line.replace("," + home, ""))
                 .containsExactly("backup", "cache", "logs", "old");
+    }
+
+    private static void isRefusedBeforeItStarts(Runnable gesture, LiveConsole window) {
+        gesture.run();
+        window.awaitSaid("It needs every member.");
+        assertThat(window.node("#plan-run").isDisabled()).isTrue();
+        window.click("#plan-cancel");
     }
 
     private static void create(ProjectUser user, String name) {
