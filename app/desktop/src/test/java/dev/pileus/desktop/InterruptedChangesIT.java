@@ -69,6 +69,7 @@ class InterruptedChangesIT {
             stop("move", window, cluster, target);
 
             prepare("move", window, target);
+            window.awaitSaid("Its backups on the server will be deleted");
             cluster.pause(target);
             window.click("#wizard-next");
             window.awaitClickable("#cancel-work");

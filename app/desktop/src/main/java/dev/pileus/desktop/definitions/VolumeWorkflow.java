@@ -166,6 +166,9 @@ final class VolumeWorkflow extends FormWorkflow {
             form.section(Phrase.of("definitions.volume." + meant()))
                     .select("volume-target", target, targets());
         }
+        if (kind == Kind.MOVE) {
+            form.note(Phrase.of("definitions.volume.move.subtitle"));
+        }
         if (kind == Kind.ATTACH && targets().isEmpty()) {
             form.note(Phrase.of("definitions.volume.instance.none"));
         }
