@@ -205,10 +205,21 @@ final class LiveConsole extends TestWindow {
         act(action, new Entity.Console());
     }
 
-    /// As if picked from the menu of something, as soon as it is offered there.
+    /// As if picked from the menu of something, as soon as it is offered there and the result of
+    /// its last change has been read back. Until then, the window would show that change instead.
     void act(String action, Subject entity) {
-        awaitShown(action, () -> FxThread.ask(() -> runIfOffered(action, entity)));
+        awaitShown(
+                action,
+                () -> FxThread.ask(() -> !isReadBack(entity) && runIfOffered(action, entity)));
         Desktop.settle();
+    }
+
+    private boolean isReadBack(Subject entity) {
+        return console.activity().plans().stream()
+                .filter(plan -> plan.subject().equals(Optional.of(entity)))
+                .anyMatch(plan ->
+                        plan.detail() instanceof Phrase.Keyed(var key, _)
+                                && key.startsWith("readback."));
     }
 
     Optional<Action> offered(String id, Subject entity) {
