@@ -2,7 +2,6 @@ package dev.pileus.model.figures;
 
 import dev.pileus.api.HostHardware;
 import dev.pileus.api.Server.ServerEnvironment;
-import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.internal.calls.Reads;

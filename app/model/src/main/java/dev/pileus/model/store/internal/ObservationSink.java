@@ -1,8 +1,6 @@
 package dev.pileus.model.store.internal;
 
-import dev.pileus.model.internal.state.Observations;
-
-/// Adds what the console learns outside of the REST API to the [Observations] of a live image.
+/// Adds what the console learns outside of the REST API to the observations of a live image.
 public interface ObservationSink {
     /// Replaces the value of the same type, and publishes the image. Thread-safe.
     void observe(Record value);
