@@ -102,7 +102,10 @@ class CheckAllIT {
         assertThat(check(2).at("/0/members_answering").asInt()).isEqualTo(2);
 
         cluster.killDaemon("m2");
-        assertThat(check(3, "--timeout=5").at("/0/last_backup")).isEqualTo(taken);
+        // A leader goes on answering until it notices that it has no majority.
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(check(3, "--timeout=5").at("/0/last_backup")).isEqualTo(taken));
     }
 
     @Test
