@@ -67,7 +67,10 @@ public final class LoopbackHosts implements AutoCloseable {
                             .formatted(stateDirectory(), cluster.clientProgram());
             case LxdCluster _ ->
                     "LXD_DIR=%s %s sql global .dump"
-                            .formatted(stateDirectory(), ProgramPaths.find("lxd").orElseThrow());
+                            .formatted(
+                                    stateDirectory(),
+                                    ProgramPaths.find(LxdPrograms.CHOSEN.program("lxd"))
+                                            .orElseThrow());
             case PileusCluster _ -> {
                 var launcher = Peer.PILEUS.daemonCommand(directory, directory).getFirst();
                 var variables =

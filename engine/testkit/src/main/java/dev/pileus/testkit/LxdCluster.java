@@ -2,11 +2,15 @@ package dev.pileus.testkit;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A cluster of real LXD daemons.
 public final class LxdCluster extends RealCluster {
     /// The value of `core.trust_password`, unless the cluster options set another one.
     public static final String TRUST_PASSWORD = "pileus-testkit";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LxdCluster.class);
 
     private LxdCluster(ClusterOptions options) {
         super(Peer.LXD, options);
@@ -21,6 +25,7 @@ public final class LxdCluster extends RealCluster {
     ///
     /// @throws IllegalStateException when LXD cannot run here, saying why
     public static LxdCluster start(ClusterOptions options) {
+        LOG.info(LxdPrograms.CHOSEN.describe());
         return formPeers(() -> new LxdCluster(options));
     }
 
@@ -32,10 +37,17 @@ public final class LxdCluster extends RealCluster {
         return client(arguments);
     }
 
+    /// Returns whether the servers accept [#TRUST_PASSWORD]; LXD 6 has no such setting.
+    public boolean hasTrustPassword() {
+        return server().at("/environment/server_version").asString().startsWith("5.");
+    }
+
     @Override
     Map<String, String> serverConfig(Map<String, String> wanted) {
         var config = new LinkedHashMap<String, String>(wanted);
-        config.putIfAbsent("core.trust_password", TRUST_PASSWORD);
+        if (hasTrustPassword()) {
+            config.putIfAbsent("core.trust_password", TRUST_PASSWORD);
+        }
         return config;
     }
 

@@ -21,46 +21,41 @@ enum Peer {
             "INCUS",
             "/opt/incus7/bin/incusd",
             "/opt/incus7/bin/incus",
-            "/opt/incus7/bin/incus admin init --preseed",
-            ".ci/install-incus7"),
+            "Install as root: .ci/install-incus7"),
     /// Incus 6.0 LTS, from the distribution.
     INCUS_6(
             "Incus 6",
             "INCUS",
             "incusd",
             "incus",
-            "incus admin init --preseed",
-            "apt-get install -t bookworm-backports incus incus-client"),
-    LXD("LXD", "LXD", "lxd", "lxc", "lxd init --preseed", "apt-get install lxd lxd-client"),
+            "Install as root: apt-get install -t bookworm-backports incus incus-client"),
+    /// The distribution's LXD, or the one that [LxdPrograms] names.
+    LXD(
+            "LXD",
+            "LXD",
+            LxdPrograms.CHOSEN.program("lxd"),
+            LxdPrograms.CHOSEN.program("lxc"),
+            LxdPrograms.CHOSEN.advice()),
     /// The latest build of the Pileus engine, driven by the client of Incus 7.
     PILEUS(
             "Pileus",
             "INCUS",
             "pileus",
             "/opt/incus7/bin/incus",
-            "/opt/incus7/bin/incus admin init --preseed",
-            ".ci/install-incus7");
+            "Install as root: .ci/install-incus7");
 
     private final String title;
     private final String prefix;
     private final String daemon;
     private final String client;
-    private final String init;
-    private final String installation;
+    private final String advice;
 
-    Peer(
-            String title,
-            String prefix,
-            String daemon,
-            String client,
-            String init,
-            String installation) {
+    Peer(String title, String prefix, String daemon, String client, String advice) {
         this.title = title;
         this.prefix = prefix;
         this.daemon = daemon;
         this.client = client;
-        this.init = init;
-        this.installation = installation;
+        this.advice = advice;
     }
 
     String title() {
@@ -73,7 +68,9 @@ enum Peer {
 
     /// Returns the `init` command, which reads a preseed from standard input.
     List<String> init() {
-        return List.of(init.split(" ", -1));
+        return this == LXD
+                ? List.of(daemon, "init", "--preseed")
+                : List.of(client, "admin", "init", "--preseed");
     }
 
     /// Describes a missing prerequisite of this product and how to get it; empty if none is
@@ -90,8 +87,8 @@ enum Peer {
         }
         if (!absent.isEmpty()) {
             return Optional.of(
-                    "Tests on %s need %s. Install as root: %s"
-                            .formatted(title, String.join(" and ", absent), installation));
+                    "Tests on %s need %s. %s"
+                            .formatted(title, String.join(" and ", absent), advice));
         }
         if (!runsInstances()) {
             return Optional.empty();

@@ -193,6 +193,17 @@ public abstract sealed class RealCluster implements AutoCloseable
         return daemon(member).query(path);
     }
 
+    /// Returns whether the servers have an API extension, for tests that run on several versions.
+    public final boolean hasExtension(String name) {
+        return server().path("api_extensions")
+                .valueStream()
+                .anyMatch(one -> one.asString().equals(name));
+    }
+
+    final JsonNode server() {
+        return firstUp().query("/1.0");
+    }
+
     private DaemonProcess firstUp() {
         return daemons.values().stream()
                 .filter(DaemonProcess::isRunning)

@@ -21,7 +21,7 @@ public record StockHome(Path folder, Path stateDir) {
     }
 
     public Command lxc(String... arguments) {
-        return command("lxc", "LXD", arguments);
+        return command(Peer.LXD.client(), "LXD", arguments);
     }
 
     private Command command(String client, String prefix, String... arguments) {

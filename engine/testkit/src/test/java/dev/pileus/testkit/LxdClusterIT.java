@@ -39,7 +39,8 @@ class LxdClusterIT {
     void trustsByPasswordAndByToken(LxdCluster cluster) throws Exception {
         var trust = TrustToken.decode(cluster.issueTrustToken("console"));
 
-        assertThat(cluster.lxc("config", "get", "core.trust_password")).isEqualTo("true");
+        assertThat(cluster.lxc("config", "get", "core.trust_password"))
+                .isEqualTo(cluster.hasTrustPassword() ? "true" : "");
         assertThat(trust.fingerprint()).isEqualTo(cluster.fingerprint());
         assertThat(JoinToken.decode(cluster.joinToken("m3")).serverName()).isEqualTo("m3");
     }
