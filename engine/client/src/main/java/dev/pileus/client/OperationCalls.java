@@ -16,6 +16,9 @@ public final class OperationCalls {
     /// The error text of Incus 6.0 when a wait times out.
     private static final String TIMED_OUT = "context deadline exceeded";
 
+    /// The error text for an operation that the server does not have.
+    private static final String UNKNOWN = "Operation not found";
+
     private static final Duration ANSWER = Duration.ofSeconds(SLICE + 10);
 
     private final Calls calls;
@@ -57,12 +60,14 @@ public final class OperationCalls {
         }
     }
 
-    /// Waits for the operation of a normally synchronous change; throws if it fails or times out.
+    /// Waits for the operation of a change that other servers apply synchronously. Throws unless it
+    /// succeeds; if it times out or the server forgets it, the outcome is unknown.
     void finish(Answer answer, Duration limit) {
         var operation = answer.as(Operation.class);
         switch (await(operation, limit)) {
             case OperationOutcome.Succeeded s -> {}
-            case OperationOutcome.Forgotten f -> {}
+            case OperationOutcome.Forgotten f ->
+                    throw answer.failed(new Failure.ConnectionLost(UNKNOWN));
             case OperationOutcome.Failed(var _, var error) ->
                     throw answer.failed(new Failure.OperationFailed(error));
             case OperationOutcome.StillRunning r -> throw answer.failed(new Failure.NoAnswer());
@@ -71,7 +76,7 @@ public final class OperationCalls {
 
     /// Sends one `/wait` request for an operation. Handles the three response variants (contract
     /// 5.4): the operation itself or, from Incus 6.0, an error for a failed operation or for a
-    /// timeout.
+    /// timeout. LXD gives that error the status of the failure's cause, which can be 404.
     private OperationOutcome waitOnce(Operation operation, Duration left) {
         var seconds = Math.clamp(left.toSeconds() + 1, 1, SLICE);
         var request =
@@ -79,7 +84,7 @@ public final class OperationCalls {
         try {
             return outcome(calls.withMinimumTimeout(ANSWER).send(request).as(Operation.class), "");
         } catch (ClientException e) {
-            if (e.isNotFound()) {
+            if (e.isNotFound() && e.reason().equals(UNKNOWN)) {
                 return new OperationOutcome.Forgotten();
             }
             return switch (e.failure()) {
@@ -98,7 +103,7 @@ public final class OperationCalls {
             if (!e.isNotFound()) {
                 throw error;
             }
-            return text.contains(TIMED_OUT)
+            return error.isNotFound() || text.contains(TIMED_OUT)
                     ? new OperationOutcome.Forgotten()
                     : new OperationOutcome.Failed(operation, text);
         }

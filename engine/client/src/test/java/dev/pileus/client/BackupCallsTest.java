@@ -51,7 +51,7 @@ class BackupCallsTest {
         try (var server = FakeServer.start();
                 var client = server.client()) {
             server.answersSync(RUNNING)
-                    .answersError(404, 404, "not found")
+                    .answersError(404, 404, "Operation not found")
                     .answersError(404, 404, "not found");
 
             assertThatThrownBy(() -> export(client, folder.resolve("c1")))

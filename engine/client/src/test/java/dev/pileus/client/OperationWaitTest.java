@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
@@ -67,6 +68,44 @@ class OperationWaitTest {
     }
 
     @Test
+    void failsBecauseSomethingElseWasNotFound() {
+        server.answersError(200, 404, "Storage pool not found");
+        server.answersSync(operation("Failure", 400, "Storage pool not found"));
+        assertFailed("Storage pool not found");
+    }
+
+    @Test
+    void isForgottenInOtherWords() {
+        server.answersError(404, 404, "not found").answersError(404, 404, "not found");
+        assertThat(await()).isInstanceOf(OperationOutcome.Forgotten.class);
+    }
+
+    @Test
+    void aChangeWaitsForItsOperation() {
+        answerWithOperation().answersSync(STARTED).answersSync(operation("Success", 200, ""));
+        client.storagePools().delete("fast");
+        assertThat(server.requests()).isEqualTo(3);
+    }
+
+    @Test
+    void aChangeFailsWithItsOperation() {
+        answerWithOperation().answersError(200, 404, "Network not found");
+        server.answersSync(operation("Failure", 400, "Network not found"));
+        assertThatExceptionOfType(ClientException.class)
+                .isThrownBy(() -> client.profiles().delete("default", "front"))
+                .extracting(ClientException::failure)
+                .isEqualTo(new Failure.OperationFailed("Network not found"));
+    }
+
+    @Test
+    void aChangeWhoseOperationIsForgottenHasAnUnknownOutcome() {
+        answerWithOperation().answersError(404, 404, "Operation not found");
+        assertThatExceptionOfType(ClientException.class)
+                .isThrownBy(() -> client.storagePools().delete("fast"))
+                .matches(ClientException::isOutcomeUnknown);
+    }
+
+    @Test
     void wasCancelled() {
         server.answersSync(operation("Cancelled", 401, ""));
         assertFailed("");
@@ -110,6 +149,10 @@ class OperationWaitTest {
         server.answersError(500, 500, "RAFT cluster is unavailable");
         server.answersError(500, 500, "RAFT cluster is unavailable");
         Failures.of(Failure.Refused.class, this::await);
+    }
+
+    private FakeServer answerWithOperation() {
+        return server.answers(202, "{\"type\":\"async\",\"metadata\":" + STARTED + "}");
     }
 
     private OperationOutcome await() {
