@@ -6,6 +6,8 @@ import dev.pileus.testkit.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,8 @@ class TestOutputTest {
             root=$0 output=$1 ending=$2
             . "$root/.ci/tests"
             for step in need_jdk need_drawing need_unit_tests satisfy; do eval "$step() { :; }"; done
+            die() { echo "$*" >&2; exit 1; }
+            cd "$root"
             maven() {
                 cd "$root" && mkdir surefire-reports
                 echo '  <testcase name="works" classname="a.OneTest"/>' >surefire-reports/a.xml
@@ -101,6 +105,34 @@ class TestOutputTest {
     }
 
     @Test
+    void saysThatNoLxdWasChosen() {
+        assertThat(run("", PASSED, "true").output()).contains("PILEUS_LXD is not set");
+    }
+
+    @Test
+    void namesTheChosenLxdAndPassesItsAbsolutePathOn() throws IOException {
+        var folder = Files.createDirectory(root.resolve("newer")).toRealPath();
+        for (var name : List.of("lxd", "lxc")) {
+            var program = Files.writeString(folder.resolve(name), "#!/bin/sh\necho 6.9\n");
+            Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        }
+
+        var ended = run("", PASSED, "printenv PILEUS_LXD", "newer");
+
+        assertThat(ended.output()).contains("version 6.9, from PILEUS_LXD=" + folder);
+        assertThat(root.resolve("target/test.log")).hasContent(PASSED + folder);
+    }
+
+    @Test
+    void refusesAFolderWithoutLxd() {
+        var ended = run("", PASSED, "true", "absent");
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.errors()).contains("no working lxd and lxc in PILEUS_LXD=absent");
+        assertThat(root.resolve("target/test.log")).doesNotExist();
+    }
+
+    @Test
     void namesATestThatHangs() {
         var script =
                 """
@@ -114,8 +146,12 @@ class TestOutputTest {
     }
 
     private Command.Result run(String ci, String output, String ending) {
+        return run(ci, output, ending, "");
+    }
+
+    private Command.Result run(String ci, String output, String ending, String lxd) {
         return Command.of("bash", "-c", SCRIPT, root.toString(), output, ending)
-                .in(Map.of("PATH", System.getenv("PATH"), "CI", ci))
+                .in(Map.of("PATH", System.getenv("PATH"), "CI", ci, "PILEUS_LXD", lxd))
                 .run();
     }
 }

@@ -105,7 +105,7 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
     }
 
     private static boolean isDatabaseRole(JsonNode item) {
-        return item.isString() && item.asString().matches("database(-leader|-standby)?");
+        return item.isString() && item.asString().matches("database(-leader|-voter|-standby)?");
     }
 
     private record Reader(RealCluster cluster, Map<String, Map<String, Object>> objects) {

@@ -1,5 +1,6 @@
 package dev.pileus.testkit;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -35,6 +36,11 @@ public final class LxdCluster extends RealCluster {
     /// @throws CommandFailedException when it fails, with its standard error
     public String lxc(String... arguments) {
         return client(arguments);
+    }
+
+    /// Returns the program `lxd`, which also holds the tools for the database.
+    public Path daemonProgram() {
+        return ProgramPaths.find(LxdPrograms.CHOSEN.program("lxd")).orElseThrow();
     }
 
     /// Returns whether the servers accept [#TRUST_PASSWORD]; LXD 6 has no such setting.
