@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 /// Finds instances that failed to autostart: from the server's warnings or, where it records none,
 /// from instances that are stopped although their last power state is `RUNNING`.
 final class AutostartFailedCheck implements HealthCheck {
+    private static final String WARNING = "Failed to autostart instance";
+    private static final String WARNING_OF_LXD_6 = "Failed autostarting instance";
+
     @Override
     public void run(CheckRun run) {
         if (!run.has()) {
@@ -67,7 +70,7 @@ final class AutostartFailedCheck implements HealthCheck {
     /// have been started since, as the warning stays until the next automatic start.
     private static Set<InstanceKey> byWarnings(CheckRun run) {
         var seen = new HashSet<InstanceKey>();
-        for (var warning : run.warnings("Failed to autostart instance")) {
+        for (var warning : run.warnings(WARNING, WARNING_OF_LXD_6)) {
             var evidence = Phrase.of("health.serverSays", warning.lastMessage());
             var key =
                     InstanceKey.ofUrl(

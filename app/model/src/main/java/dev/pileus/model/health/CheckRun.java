@@ -153,11 +153,12 @@ final class CheckRun {
         return image.server().config().getOrDefault(key, "");
     }
 
-    /// Returns the server's unresolved warnings of a type. Includes acknowledged ones, since
-    /// acknowledging a warning does not end its cause.
-    List<Warning> warnings(String type) {
+    /// Returns the unresolved warnings of a type, in any spelling. Includes acknowledged ones,
+    /// since acknowledging a warning does not end its cause.
+    List<Warning> warnings(String... spellings) {
         return image.warnings().stream()
-                .filter(one -> one.type().equals(type) && !one.status().equals("resolved"))
+                .filter(one ->
+                        List.of(spellings).contains(one.type()) && !one.status().equals("resolved"))
                 .toList();
     }
 

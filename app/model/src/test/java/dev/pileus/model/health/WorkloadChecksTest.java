@@ -6,8 +6,10 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.api.Network;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.Warning;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.InstanceRequest;
@@ -219,6 +221,20 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("warning db");
         cluster.scene.unread(Part.WARNINGS, "timeout");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
+    }
+
+    @Test
+    void findsAFailedStartInTheWordsOfLxd6() {
+        cluster.scene.stopped("m1", "db");
+        cluster.warnings.add(
+                Json.mapper()
+                        .readValue(
+                                """
+                                {"type":"Failed autostarting instance","status":"new","location":"m1",
+                                 "project":"default","entity_url":"/1.0/instances/db"}
+                                """,
+                                Warning.class));
+        assertThat(cluster.outcome(CheckCode.AUTOSTART_FAILED)).isEqualTo("warning db");
     }
 
     @Test
