@@ -181,9 +181,12 @@ public record VolumeChange(
         return new InstanceKey(target.substring(0, slash), target.substring(slash + 1));
     }
 
-    /// Returns whether an instance's device refers to the volume.
+    /// Returns whether an instance's device refers to the volume, or to a folder in it.
     public static boolean isOf(String pool, StorageVolume volume, Map<String, String> device) {
-        return pool.equals(device.get("pool")) && volume.name().equals(device.get("source"));
+        return pool.equals(device.get("pool"))
+                && volume.name().equals(device.getOrDefault("source", "").split("/", 2)[0])
+                && device.getOrDefault("source.type", StorageVolume.CUSTOM)
+                        .equals(StorageVolume.CUSTOM);
     }
 
     private record Change(Kind kind, String pool, StorageVolume volume, String target, String path)
