@@ -1,0 +1,67 @@
+package dev.pileus.model.request;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.config.ConfigSave;
+import dev.pileus.model.internal.definitions.ResourceCreation;
+import dev.pileus.model.internal.definitions.ResourceDeletion;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.edits.SharedWrite;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.resource.Editable;
+import dev.pileus.model.internal.resource.KindReview;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.SoftAssertions;
+
+/// Runs the plans of [StoredResultsIT], and expects every result to hold.
+record StoredSession(LiveRequests console, SoftAssertions softly) {
+    static final StockCommands COMMANDS = new StockCommands(Product.INCUS, "");
+
+    void run(PlannedChange plan) {
+        var outcome = console.attempt(plan);
+        softly.assertThat(
+                        ResultReport.in(outcome.remarks()).stream()
+                                .flatMap(report -> report.findings().stream())
+                                .map(ResultFinding::kind)
+                                .distinct())
+                .as(
+                        "%s: %s",
+                        plan.sheet(PlanCase.ENGLISH).title(), LiveRequests.said(outcome.remarks()))
+                .containsExactly(ResultFinding.Kind.HOLDS);
+    }
+
+    void save(ConfigChange change) {
+        run(new ConfigSave("yaml", new ConfigWrite(change), List.of()));
+    }
+
+    <S extends Subject, T, U extends Record> void edit(
+            Editable<S, T, U> kind, S subject, U update) {
+        var changes =
+                kind.fields(kind.get(console.client, subject).value())
+                        .changesTo(kind.toFields(update));
+        run(
+                new SharedEdit(
+                        new SharedWrite<>(kind, subject, changes, Optional.empty()),
+                        List.of(),
+                        List.of(),
+                        KindReview.NONE,
+                        ""));
+    }
+
+    void create(Subject subject, Record content) {
+        run(
+                new ResourceCreation(
+                        List.of(new ResourceCreation.Item(subject, content)),
+                        COMMANDS,
+                        KindReview.NONE));
+    }
+
+    void delete(Subject subject) {
+        run(new ResourceDeletion(Map.of(subject, 0), COMMANDS, KindReview.NONE, List.of()));
+    }
+}
