@@ -28,6 +28,7 @@ public final class ConfigOptions {
                     "source.recover",
                     "zfs.pool_name",
                     "parent",
+                    "acceleration.parent",
                     "bridge.external_interfaces",
                     "bgp.ipv4.nexthop",
                     "bgp.ipv6.nexthop");

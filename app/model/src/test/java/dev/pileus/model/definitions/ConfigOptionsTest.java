@@ -25,6 +25,13 @@ class ConfigOptionsTest {
     }
 
     @Test
+    void knowsThatTheAccelerationOfOvnDiffersPerMember() {
+        assertThat(ConfigOptions.of(told("network-ovn", "acceleration.parent"), "network", "ovn"))
+                .extracting(ConfigOption::perMember)
+                .containsExactly(true);
+    }
+
+    @Test
     void offersTheTypesOfNetworksThatTheServerTells() {
         var configs =
                 Map.of(

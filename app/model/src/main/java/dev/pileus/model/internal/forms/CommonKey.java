@@ -25,6 +25,7 @@ record CommonKey(String scope, String section, String name, String input, String
               boot.host_shutdown_timeout count
               cluster.evacuate auto,migrate,live-migrate,stop
               migration.stateful bool machine
+              boot.mode uefi-secureboot,uefi-nosecureboot,bios machine
 
             instance security
               security.protection.delete bool
@@ -113,6 +114,11 @@ record CommonKey(String scope, String section, String name, String input, String
 
     static List<CommonKey> of(FormTarget.Scope scope) {
         return ALL.stream().filter(key -> key.scope.equals(scope.id())).toList();
+    }
+
+    /// Returns whether servers without metadata have the key.
+    boolean predatesMetadata() {
+        return !name.equals("boot.mode");
     }
 
     /// Returns the key for a server that does not describe it.

@@ -50,7 +50,9 @@ public final class FormCatalog {
             case INSTANCE, PROJECT -> {
                 var told = metadata.keys(scope.id());
                 yield told.isEmpty()
-                        ? CommonKey.of(scope).stream().map(CommonKey::fallback)
+                        ? CommonKey.of(scope).stream()
+                                .filter(CommonKey::predatesMetadata)
+                                .map(CommonKey::fallback)
                         : told.stream();
             }
         };

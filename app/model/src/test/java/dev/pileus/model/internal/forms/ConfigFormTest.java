@@ -7,6 +7,9 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
+import dev.pileus.model.internal.forms.devices.DeviceDraft;
+import dev.pileus.model.internal.forms.devices.DeviceKeys;
+import dev.pileus.model.internal.forms.devices.DeviceKind;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
@@ -146,6 +149,41 @@ class ConfigFormTest {
         assertThat(effect("limits.cpu.allowance")).isEqualTo(KeyEffect.UNSTATED);
         image = image(Instance.CONTAINER, StatusCode.STOPPED);
         assertThat(effect("limits.memory")).isEqualTo(KeyEffect.NEXT_START);
+    }
+
+    @Test
+    void offersTheFirmwareSettingThatTheServerHas() {
+        var machine = image(Instance.VIRTUAL_MACHINE, StatusCode.RUNNING);
+        var lxd6 =
+                metadata(
+                        """
+                        {"configs":{"instance":{"boot":{"keys":[
+                          {"boot.mode":{"type":"string","condition":"virtual machine"}}]}}}}
+                        """);
+
+        assertThat(new FormCatalog(WEB, lxd6, machine).key("boot.mode").choices()).contains("bios");
+        assertThat(new FormCatalog(WEB, KeyMetadata.NONE, machine).keys())
+                .extracting(FormKey::name)
+                .contains("security.secureboot")
+                .doesNotContain("boot.mode");
+    }
+
+    @Test
+    void findsTheOptionsOfUsbDevicesInTheMetadataOfLxd() {
+        metadata =
+                metadata(
+                        """
+                        {"configs":{"device-unix-usb":{"device-conf":{"keys":[{"vendorid":{}}]}}}}
+                        """);
+        var usb = new DeviceDraft(form(clean), DeviceKind.OTHER, Map.of("type", "usb"));
+
+        assertThat(new DeviceKeys(usb, List.of()).shown())
+                .extracting(FormKey::name)
+                .contains("vendorid");
+    }
+
+    private static KeyMetadata metadata(String json) {
+        return KeyMetadata.of(Json.mapper().readTree(json));
     }
 
     @Test

@@ -122,6 +122,7 @@ public record DeviceKeys(DeviceDraft draft, List<StorageVolume> volumes) {
                     case "gpu" -> "gpu_" + draft.options().getOrDefault("gputype", "physical");
                     default -> draft.get("type");
                 };
+        var entity = "device-" + (variant.equals("usb") ? "unix-usb" : variant.replace('_', '-'));
         var metadata = draft.form().metadata();
         return Stream.concat(
                         metadata
@@ -131,7 +132,7 @@ public record DeviceKeys(DeviceDraft draft, List<StorageVolume> volumes) {
                                                 ? "unix-char-block"
                                                 : variant)
                                 .stream(),
-                        metadata.keys("device-" + variant.replace('_', '-')).stream())
+                        metadata.keys(entity).stream())
                 .filter(key -> !key.name().contains("*"));
     }
 
