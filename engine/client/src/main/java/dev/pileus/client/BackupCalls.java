@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.api.Json;
 import dev.pileus.api.NewBackup;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
@@ -24,6 +25,7 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import okhttp3.RequestBody;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Exports instances and custom volumes to local files, and imports such files. Archives are
 /// streamed, and may have any size.
@@ -282,17 +284,15 @@ public final class BackupCalls {
         }
     }
 
-    private NewBackup newBackup(String name, ExportOptions options) {
+    /// Asks for format 1 of the archive's description, which every server imports. Servers without
+    /// `backup_metadata_version` have no other, and ignore the field.
+    private ObjectNode newBackup(String name, ExportOptions options) {
         var alone = !options.withSnapshots();
-        return new NewBackup(
-                name,
-                time.instant().plus(EXPIRY),
-                alone,
-                alone,
-                alone,
-                false,
-                options.compression(),
-                null);
+        var expiry = time.instant().plus(EXPIRY);
+        var wanted =
+                new NewBackup(
+                        name, expiry, alone, alone, alone, false, options.compression(), null);
+        return Json.mapper().<ObjectNode>valueToTree(wanted).put("version", 1);
     }
 
     private void awaitPacked(Answer answer, Operation operation, ExportProgress progress) {
