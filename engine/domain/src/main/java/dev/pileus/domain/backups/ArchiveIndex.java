@@ -2,6 +2,7 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
+import dev.pileus.api.internal.BackupMetadata;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.domain.backups.Archives.ArchiveContents;
 import java.time.Instant;
@@ -38,9 +39,10 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
                             .formatted(index.get("backend").text()));
         }
         var config =
-                kind == ArchiveKind.INSTANCE
-                        ? contents.instanceConfig().orElse(index.get("config"))
-                        : index.get("config");
+                BackupMetadata.inFormatOne(
+                        kind == ArchiveKind.INSTANCE
+                                ? contents.instanceConfig().orElse(index.get("config"))
+                                : index.get("config"));
         if (config.get("version").number() > 1) {
             throw refusal(
                     "This server cannot import version %d of LXD's format: export it again with --export-version=1"

@@ -153,6 +153,15 @@ class ArchivedInstanceTest {
         assertThat(read(archived, "", "root,pool=fast").instance().pool()).isEqualTo("fast");
     }
 
+    @Test
+    void readsTheSecondFormatOfLxdAndRefusesALaterOne() {
+        var second = INDEX.replace("  container:\n", "  version: 2\n  instance:\n");
+
+        assertThat(read(second, "", "").instance()).isEqualTo(read(INDEX, "", "").instance());
+        assertThatThrownBy(() -> read(second.replace("version: 2", "version: 3"), "", ""))
+                .hasMessageContaining("version 3 of LXD's format");
+    }
+
     private static ArchivedInstance read(String index, String config, String devices) {
         var contents =
                 new ArchiveContents(
