@@ -72,6 +72,22 @@ public record InternalCapabilities(Server server) {
         return server.product() != Product.LXD;
     }
 
+    /// Returns the lifetime of trust tokens while `core.remote_token_expiry` is unset; empty for
+    /// none.
+    public String defaultTrustTokenExpiry() {
+        return server.has("ovn_nic_acceleration_parent") ? "15d" : "";
+    }
+
+    /// Returns whether a refresh replaces the copy's configuration before its files.
+    public boolean updatesOnRefresh() {
+        return server.has("instance_refresh_config");
+    }
+
+    /// Returns whether `boot.mode` has replaced `security.secureboot` and `security.csm`.
+    public boolean hasBootMode() {
+        return server.has("instance_boot_mode");
+    }
+
     /// Returns whether a copy to another server uses rsync unless both pools share a stream format.
     public boolean migratesWithRsync() {
         return server.product() != Product.PILEUS;

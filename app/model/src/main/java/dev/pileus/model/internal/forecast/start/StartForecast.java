@@ -81,7 +81,7 @@ public final class StartForecast {
                         new IdmapCheck(placed),
                         new ArchitectureCheck(image),
                         new HypervisorCheck(image),
-                        new StartSettingsCheck(image.capabilities()),
+                        new StartSettingsCheck(image.server()),
                         new FreeMemoryCheck(new MemoryEstimate(image, residents)));
     }
 

@@ -2,13 +2,16 @@ package dev.pileus.model.internal.forecast.start;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Server;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.server.Capabilities;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Finds the settings that servers accept on a running instance, but refuse at its next start.
-record StartSettingsCheck(Capabilities capabilities) implements StartCheck {
+record StartSettingsCheck(Server server) implements StartCheck {
     @Override
     public boolean concerns(Arrival arrival) {
         return check(arrival).findAny().isPresent();
@@ -24,10 +27,13 @@ record StartSettingsCheck(Capabilities capabilities) implements StartCheck {
         if (instance.isVirtualMachine()) {
             if (isOff(instance, "image.requirements.secureboot")
                     && !isOff(instance, "security.secureboot")
-                    && instance.setting("boot.mode").isEmpty()) {
-                needed.add("security.secureboot=false");
+                    && List.of("", "uefi-secureboot").contains(instance.setting("boot.mode"))) {
+                needed.add(
+                        new InternalCapabilities(server).hasBootMode()
+                                ? "boot.mode=uefi-nosecureboot"
+                                : "security.secureboot=false");
             }
-        } else if (capabilities.enforcesImageNesting()
+        } else if (Capabilities.of(server).enforcesImageNesting()
                 && Flags.isOn(instance.setting("image.requirements.nesting"))
                 && !Flags.isOn(instance.setting("security.nesting"))) {
             needed.add("security.nesting=true");
