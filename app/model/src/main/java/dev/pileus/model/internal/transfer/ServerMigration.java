@@ -27,7 +27,7 @@ final class ServerMigration {
     /// The errors of a server that could not connect, or is not allowed to.
     private static final Pattern UNCONNECTED =
             Pattern.compile(
-                    "Unable to connect|waiting for migration control connection|dial tcp|x509:|bad handshake");
+                    "(Unable to|Cannot) connect|waiting for migration control connection|dial tcp|x509:|bad handshake");
 
     /// Each address that drops packets adds a timeout to the downtime of a move.
     private static final int ADDRESSES = 2;

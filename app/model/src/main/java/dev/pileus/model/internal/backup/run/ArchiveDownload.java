@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,7 +163,9 @@ record ArchiveDownload(
         }
 
         static BrokenExport byServer(String error) {
-            boolean changed = error.contains("missed writing") || error.contains("no such file");
+            boolean changed =
+                    Stream.of("missed writing", "no such file", "File shrank")
+                            .anyMatch(error::contains);
             return new BrokenExport(
                     Phrase.of(changed ? "backup.broken.changed" : "backup.broken", error), false);
         }
