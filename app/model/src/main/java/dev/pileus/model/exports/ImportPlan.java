@@ -2,6 +2,7 @@ package dev.pileus.model.exports;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StoragePool;
+import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
@@ -10,6 +11,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
@@ -28,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /// Creates an instance or a custom volume from an archive on this computer.
 ///
@@ -174,28 +178,7 @@ public record ImportPlan(
             var progress = ArchiveTransfer.progress(size, CHECKED, SENT, share);
             try {
                 ArchiveTransfer.onServer(() -> {
-                    var accepted =
-                            ArchiveTransfer.send(
-                                    size,
-                                    progress,
-                                    sent ->
-                                            ofVolume
-                                                    ? server.backups()
-                                                            .importVolume(
-                                                                    subject.project(),
-                                                                    pool,
-                                                                    member,
-                                                                    file,
-                                                                    subject.name(),
-                                                                    sent)
-                                                    : ArchiveTransfer.receiver(server, member)
-                                                            .backups()
-                                                            .importInstance(
-                                                                    subject.project(),
-                                                                    file,
-                                                                    subject.name(),
-                                                                    pool,
-                                                                    sent));
+                    var accepted = ArchiveTransfer.send(size, progress, sent -> send(server, sent));
                     OperationWaiter.finish(
                             server,
                             accepted,
@@ -209,6 +192,23 @@ public record ImportPlan(
                 }
                 throw failure;
             }
+        }
+
+        private Accepted send(ServerApi server, LongConsumer sent) {
+            var project = subject.project();
+            var name = subject.name();
+            boolean converts = ArchiveConversion.isOfNewerLxd(file);
+            var converted = ArchiveConversion.writer(file, sent, UnaryOperator.identity());
+            if (subject instanceof Entity.Volume) {
+                var calls = server.backups();
+                return converts
+                        ? calls.importVolume(project, pool, member, name, converted)
+                        : calls.importVolume(project, pool, member, file, name, sent);
+            }
+            var calls = ArchiveTransfer.receiver(server, member).backups();
+            return converts
+                    ? calls.importInstance(project, name, pool, "", converted)
+                    : calls.importInstance(project, file, name, pool, sent);
         }
 
         @Override

@@ -72,6 +72,11 @@ final class TransferChecks {
                 "transfer.rule.pull",
                 target.name());
         refuseIf(survey.crossesProducts() && !archives, "transfer.products");
+        var foreign = survey.foreignSnapshots();
+        refuseIf(
+                !survey.crossesProducts() && !archives && !foreign.isEmpty(),
+                "transfer.snapshots.foreign",
+                String.join(", ", foreign));
         refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
         if (archives || !survey.volumes().isEmpty()) {
             cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
@@ -58,15 +59,18 @@ public record TransferSurvey(
                         .map(root -> state.disk().get(root.getKey()))
                         .map(disk -> Math.max(0, disk.usage()))
                         .orElse(0L);
-        var product = source.server().product();
+        var origin = source.server().environment();
         try (var connection = target.opener().get()) {
             var rewrite =
                     options.kind() == Kind.MOVE
                             ? ConfigRewrite.NONE
                             : ConfigRewrite.NONE.withIdentity(UUID.randomUUID().toString());
-            if (product != connection.server().product()) {
-                rewrite = rewrite.withKeys(KeyTranslation.read(connection.api(), target.image()));
-            }
+            var keys =
+                    KeyTranslation.from(
+                            origin.server(),
+                            origin.serverVersion(),
+                            connection.api(),
+                            target.image());
             var earlier =
                     target.image()
                             .instance(options.copy())
@@ -79,7 +83,7 @@ public record TransferSurvey(
                             original,
                             target,
                             earlier,
-                            rewrite,
+                            rewrite.withKeys(keys),
                             NetworkRules.read(
                                     source.api(),
                                     original.instance(),
@@ -128,6 +132,15 @@ public record TransferSurvey(
 
     boolean crossesProducts() {
         return source.server().product() != target.image().server().product();
+    }
+
+    /// Returns the snapshots whose settings the target would refuse. Servers send them to each
+    /// other as they are, so only an archive can translate them.
+    List<String> foreignSnapshots() {
+        return original.snapshots().stream()
+                .filter(one -> !translation.keys().keeps(one.config()))
+                .map(InstanceSnapshot::name)
+                .toList();
     }
 
     ProjectRules targetRules() {
@@ -203,7 +216,9 @@ public record TransferSurvey(
         if (options.mode() != Mode.AUTO) {
             return options.mode();
         }
-        return crossesProducts() || (moves() && serversLoseMetadata() && allowsArchive())
+        return crossesProducts()
+                        || (options.kind() != Kind.REFRESH && !foreignSnapshots().isEmpty())
+                        || (moves() && serversLoseMetadata() && allowsArchive())
                 ? Mode.ARCHIVE
                 : Mode.AUTO;
     }

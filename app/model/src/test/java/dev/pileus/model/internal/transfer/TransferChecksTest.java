@@ -14,6 +14,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
+import dev.pileus.model.internal.backup.restore.FirmwareKeys;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
@@ -131,7 +132,11 @@ class TransferChecksTest {
                                         "config",
                                         Map.of("limits.cpu", "1", "ubuntu_pro.guest_attach", "on")),
                                 InstanceSnapshot.class);
-        var keys = new KeyTranslation(Map.of("instance", Set.of("limits.cpu")), "guestapi");
+        var keys =
+                new KeyTranslation(
+                        Map.of("instance", Set.of("limits.cpu")),
+                        "guestapi",
+                        FirmwareKeys.SWITCHES);
         var plain = survey(Kind.MOVE, WEB, cluster());
         var survey =
                 new TransferSurvey(

@@ -33,7 +33,7 @@ public record BackupProof(BackupLocation from, ProofRequest options)
     @Override
     public ProofPlan read(Sources sources, ClusterImage image) {
         var backup = BackupChoice.of(from, RestoreSelection.EVERYTHING, sources.clock()).backup();
-        var product = backup.requireManifest().cluster().product();
+        var origin = backup.requireManifest().cluster();
         var server = sources.connection().api();
         var owner =
                 ScratchOwner.of(
@@ -48,7 +48,7 @@ public record BackupProof(BackupLocation from, ProofRequest options)
                         owner.newProject(),
                         image,
                         TargetCheck.standaloneSpace(server, image),
-                        KeyTranslation.from(product, server, image),
+                        KeyTranslation.from(origin.product(), origin.version(), server, image),
                         member ->
                                 ways.computeIfAbsent(member, _ -> MemberUpload.to(server, member)));
         return new ProofPlan(planner, owner, sources.clock());

@@ -5,14 +5,13 @@ import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
-import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.client.BackupCalls;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,8 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 
 /// Changes the configuration in the archive of an instance or volume while it is uploaded. The
 /// servers' override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a
@@ -38,12 +35,6 @@ record ArchiveRewrite(
         ConfigRewrite rewrite, Set<String> detached, Instant now, Optional<Instance> replacement) {
     static final Map<String, String> TURNED_OFF = Map.of("type", "none");
 
-    private static final Set<String> DOCUMENTS =
-            Set.of(
-                    ArchiveSnapshots.INDEX,
-                    "backup/container/backup.yaml",
-                    "backup/virtual-machine/backup.yaml");
-
     ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
         this(rewrite, detached, now, Optional.empty());
     }
@@ -52,20 +43,12 @@ record ArchiveRewrite(
     ///
     /// @param progress receives the number of bytes read from the file
     BackupCalls.ArchiveWriter writer(Path file, LongConsumer progress) {
-        boolean changes = changes(file);
+        if (changes(file)) {
+            return ArchiveConversion.writer(file, progress, this::edit);
+        }
         return upload -> {
             try (var channel = Files.newByteChannel(file)) {
-                var bytes = ArchiveTransfer.reporting(channel, progress);
-                if (changes) {
-                    try (var plain = Decompression.of(bytes);
-                            var packed = new FastGzip(upload)) {
-                        TarEditor.copy(plain, packed, DOCUMENTS, this::edit);
-                        // Reads to the end, where gzip verifies its checksum.
-                        plain.transferTo(OutputStream.nullOutputStream());
-                    }
-                } else {
-                    bytes.transferTo(upload);
-                }
+                ArchiveTransfer.reporting(channel, progress).transferTo(upload);
             }
         };
     }
@@ -78,11 +61,14 @@ record ArchiveRewrite(
             return false;
         }
         try {
-            var index = ArchiveSnapshots.index(file);
+            var index = ArchiveConversion.index(file);
             if (index.lines().noneMatch("config:"::equals)) {
                 return !equals(unchanged);
             }
             return snapshots.filter(one -> !one.expired().isEmpty()).isPresent()
+                    || index.lines().anyMatch("  version: 2"::equals)
+                    || (!rewrite.keys().equals(KeyTranslation.NONE)
+                            && ArchiveConversion.isOfNewerLxd(file))
                     || index.contains(ConfigRewrite.BACKUP_MARKS)
                     || !edit(index).equals(unchanged.edit(index));
         } catch (IOException unreadable) {
@@ -107,23 +93,25 @@ record ArchiveRewrite(
 
     private Map<String, Object> document(YamlNode document) {
         var result = new LinkedHashMap<String, Object>();
+        boolean isMachine = document.get("container").get("type").text().equals("virtual-machine");
         document.entries()
                 .forEach((key, value) ->
                         result.put(
                                 key,
                                 switch (key) {
                                     case "config" -> value.isMap() ? document(value) : value;
-                                    case "container", "instance" -> instance(value, detached);
+                                    case "container", "instance" ->
+                                            instance(value, isMachine, detached);
                                     case "snapshots" ->
                                             value.items().stream()
-                                                    .map(one -> instance(one, Set.of()))
+                                                    .map(one -> instance(one, isMachine, Set.of()))
                                                     .toList();
                                     default -> value;
                                 }));
         return result;
     }
 
-    private Object instance(YamlNode described, Set<String> turnedOff) {
+    private Object instance(YamlNode described, boolean isMachine, Set<String> turnedOff) {
         if (!described.isMap()) {
             return described;
         }
@@ -137,7 +125,9 @@ record ArchiveRewrite(
         rewrite.added().forEach(devices::putIfAbsent);
         turnedOff.forEach(name -> devices.put(name, TURNED_OFF));
         var result = new LinkedHashMap<String, Object>(described.entries());
-        result.put("config", rewrite.config(texts(described.get("config"))));
+        var config = texts(described.get("config"));
+        var expanded = texts(described.get("expanded_config"));
+        result.put("config", rewrite.config(config, isMachine ? expanded : config));
         result.put("devices", devices);
         replacement.ifPresent(other -> {
             result.putAll(Map.of("config", other.config(), "expanded_config", other.config()));
@@ -151,13 +141,5 @@ record ArchiveRewrite(
         var texts = new TreeMap<String, String>();
         map.entries().forEach((key, value) -> texts.put(key, value.text()));
         return texts;
-    }
-
-    /// Compresses again, since servers store the upload on their system disk before they unpack it.
-    private static final class FastGzip extends GZIPOutputStream {
-        FastGzip(OutputStream output) throws IOException {
-            super(output, Decompression.BUFFER);
-            def.setLevel(Deflater.BEST_SPEED);
-        }
     }
 }

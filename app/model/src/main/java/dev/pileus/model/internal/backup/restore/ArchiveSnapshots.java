@@ -3,11 +3,9 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.base.internal.tar.TarEditor;
-import dev.pileus.base.internal.tar.TarReader;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.exports.ArchiveConversion;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -24,7 +22,6 @@ import java.util.stream.Stream;
 /// @param stateful whether a snapshot holds saved memory
 record ArchiveSnapshots(int count, List<String> expired, boolean expiring, boolean stateful) {
     static final ArchiveSnapshots NONE = new ArchiveSnapshots(0, List.of(), false, false);
-    static final String INDEX = "backup/index.yaml";
 
     private static final String EXPIRY = "expires_at";
 
@@ -37,19 +34,9 @@ record ArchiveSnapshots(int count, List<String> expired, boolean expiring, boole
             return Optional.of(NONE);
         }
         try {
-            return Optional.of(of(YamlReader.read(index(file)), now));
+            return Optional.of(of(YamlReader.read(ArchiveConversion.index(file)), now));
         } catch (IOException | FailedException | YamlException unreadable) {
             return Optional.empty();
-        }
-    }
-
-    /// Returns the text of the index, which is the first entry; empty if that is another file.
-    static String index(Path file) throws IOException {
-        try (var bytes = Files.newInputStream(file);
-                var plain = Decompression.of(bytes)) {
-            var tar = new TarReader(plain);
-            var first = tar.next().filter(entry -> entry.name().equals(INDEX));
-            return first.isPresent() ? TarEditor.text(tar, first.get()) : "";
         }
     }
 

@@ -105,6 +105,18 @@ public record ConfigRewrite(
         return networks.getOrDefault(name, name);
     }
 
+    public Map<String, String> config(Instance instance) {
+        var own = instance.config();
+        return config(own, instance.isVirtualMachine() ? instance.expandedConfig() : own);
+    }
+
+    /// Rewrites the own keys of an instance or snapshot.
+    ///
+    /// @param expanded for a virtual machine, its keys with those of its profiles
+    Map<String, String> config(Map<String, String> own, Map<String, String> expanded) {
+        return config(keys.firmware().settle(own, expanded));
+    }
+
     public Map<String, String> config(Map<String, String> config) {
         var result = keys.apply("instance", config);
         result.keySet().removeIf(key -> key.startsWith(BACKUP_MARKS));

@@ -39,7 +39,7 @@ record ExpandedInstance(
                         devices.putAll(profile.devices());
                     });
         }
-        config.putAll(rewrite.config(source.config()));
+        config.putAll(rewrite.config(source));
         devices.putAll(rewrite.devices(source.devices()));
         return new ExpandedInstance(
                 target.key(), target.member(), source.isVirtualMachine(), config, devices);

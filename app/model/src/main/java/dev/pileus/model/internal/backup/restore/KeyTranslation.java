@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.forms.FormKey;
 import dev.pileus.model.internal.forms.KeyMetadata;
@@ -15,13 +16,18 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Adapts configuration keys of one product to another, which refuses keys that it does not know.
+/// Adapts configuration keys of one product, or of one version of LXD, to another, which refuses
+/// keys that it does not know.
 ///
 /// @param known the target's keys by entity, such as `instance` or `network_bridge`. The keys of
 ///   other entities are kept
 /// @param guestApi the target's word for the guest API; empty if nothing is translated
-public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
-    public static final KeyTranslation NONE = new KeyTranslation(Map.of(), "");
+public record KeyTranslation(
+        Map<String, Set<String>> known, String guestApi, FirmwareKeys firmware) {
+    public static final KeyTranslation NONE =
+            new KeyTranslation(Map.of(), "", FirmwareKeys.SWITCHES);
+
+    private static final String INSTANCE = "instance";
 
     /// Matches keys that servers accept although their metadata may lack them.
     private static final Pattern UNLISTED =
@@ -46,29 +52,50 @@ public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
                     entity.replace('-', '_'),
                     metadata.keys(entity).stream().map(FormKey::name).collect(Collectors.toSet()));
         }
-        return new KeyTranslation(known, image.capabilities().guestApiName());
+        return new KeyTranslation(
+                known, image.capabilities().guestApiName(), FirmwareKeys.of(image.server()));
     }
 
-    /// Works as [#read] for what comes from another product, and otherwise reads nothing.
-    public static KeyTranslation from(String product, ServerApi server, ClusterImage image) {
-        return product.equals(image.server().environment().server()) ? NONE : read(server, image);
+    /// Works as [#read] for what comes from another product. Between versions of LXD, which add and
+    /// remove keys of instances, translates only those. Otherwise reads nothing.
+    public static KeyTranslation from(
+            String product, String version, ServerApi server, ClusterImage image) {
+        var target = image.server().environment();
+        if (!product.equals(target.server())) {
+            return read(server, image);
+        }
+        if (image.server().product() != Product.LXD || version.equals(target.serverVersion())) {
+            return NONE;
+        }
+        var all = read(server, image);
+        var known = new HashMap<>(all.known);
+        known.keySet().retainAll(Set.of(INSTANCE));
+        return new KeyTranslation(known, all.guestApi, all.firmware);
     }
 
     /// Returns a mutable copy with the keys under the target's names, and without those that it
     /// lacks.
     Map<String, String> apply(String entity, Map<String, String> config) {
         var result = new TreeMap<String, String>();
-        config.forEach(
-                (key, value) -> translate(entity, key).ifPresent(name -> result.put(name, value)));
+        withFirmware(config)
+                .forEach((key, value) ->
+                        translate(entity, key).ifPresent(name -> result.put(name, value)));
         return result;
     }
 
     /// Returns the sorted keys of the settings that [#apply] drops.
     public List<String> dropped(String entity, Map<String, String> config) {
-        return config.keySet().stream()
+        return withFirmware(config).keySet().stream()
                 .filter(key -> !key.startsWith("volatile.") && translate(entity, key).isEmpty())
                 .sorted()
                 .toList();
+    }
+
+    /// Returns whether the target takes these settings of an instance as they are.
+    public boolean keeps(Map<String, String> config) {
+        var result = apply(INSTANCE, config);
+        return config.keySet().stream()
+                .allMatch(key -> key.startsWith("volatile.") || result.containsKey(key));
     }
 
     /// Warns of the settings that [#apply] drops.
@@ -78,6 +105,10 @@ public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
                 ? Optional.empty()
                 : Optional.of(
                         Remark.caution("restore.check.keys", subject, String.join(", ", lost)));
+    }
+
+    private Map<String, String> withFirmware(Map<String, String> config) {
+        return guestApi.isEmpty() ? config : firmware.translate(config);
     }
 
     private Optional<String> translate(String entity, String key) {
@@ -93,6 +124,7 @@ public record KeyTranslation(Map<String, Set<String>> known, String guestApi) {
                         .replace("syscalls.whitelist", "syscalls.allow");
         var keys = known.get(entity);
         return Optional.of(name)
+                .filter(_ -> !firmware.lacks(name))
                 .filter(_ ->
                         keys == null
                                 || keys.contains(name)

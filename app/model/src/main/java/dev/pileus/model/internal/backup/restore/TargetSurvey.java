@@ -75,7 +75,8 @@ record TargetSurvey(
                 image,
                 TargetCheck.volumes(server, image),
                 TargetCheck.standaloneSpace(server, image),
-                KeyTranslation.from(manifest.cluster().product(), server, image),
+                KeyTranslation.from(
+                        manifest.cluster().product(), manifest.cluster().version(), server, image),
                 resources,
                 unsupported,
                 journal,

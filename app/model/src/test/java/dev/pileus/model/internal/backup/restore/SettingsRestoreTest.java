@@ -85,7 +85,11 @@ class SettingsRestoreTest {
     void keepsTheTargetsValuesAndDropsKeysThatItLacks() {
         scene.config("user.site", "new");
         config.putAll(Map.of("user.site", "old", "core.odd", "1", "core.shutdown_timeout", "9"));
-        keys = new KeyTranslation(Map.of("server", Set.of("core.shutdown_timeout")), "guestapi");
+        keys =
+                new KeyTranslation(
+                        Map.of("server", Set.of("core.shutdown_timeout")),
+                        "guestapi",
+                        FirmwareKeys.SWITCHES);
 
         var plan = plan();
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.restore;
+package dev.pileus.model.internal.exports;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
