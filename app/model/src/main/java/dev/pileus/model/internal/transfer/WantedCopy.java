@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,18 @@ record WantedCopy(TransferSurvey survey) {
             Pattern.compile(
                     "volatile\\.(apply_template|cloud-init\\.instance-id|uuid|.+\\.(hwaddr|name))");
 
+    /// Returns the request for the copy. LXD 6.8 and later apply that of a refresh as an update, so
+    /// it has the earlier copy's volatile keys, and its marker in case the refresh is interrupted.
     NewInstance definition() {
+        var applies = new InternalCapabilities(survey.target().image().server()).updatesOnRefresh();
+        var earlier = survey.earlier().filter(_ -> applies).map(InstanceReading::instance);
         var original = survey.instance();
         return new NewInstance(
                 survey.place().name(),
                 original.type(),
                 original.architecture(),
                 InstanceSource.NONE,
-                config(),
+                earlier.map(this::configOver).orElseGet(this::config),
                 devices(),
                 original.profiles(),
                 original.ephemeral(),
@@ -40,9 +45,7 @@ record WantedCopy(TransferSurvey survey) {
     /// the files. The copy keeps its own volatile keys.
     InstanceUpdate update(Instance copy) {
         var wanted = definition();
-        var config = new TreeMap<>(copy.config());
-        config.keySet().removeIf(key -> !isVolatile(key));
-        config.putAll(wanted.config());
+        var config = configOver(copy);
         var lastStart =
                 survey.earlier().map(one -> one.instance().lastUsedAt()).orElse(Instant.EPOCH);
         config.put(CopyMarker.KEY, CopyMarker.value(survey.instance(), copy, lastStart));
@@ -57,8 +60,15 @@ record WantedCopy(TransferSurvey survey) {
                 "");
     }
 
+    private Map<String, String> configOver(Instance copy) {
+        var config = new TreeMap<>(copy.config());
+        config.keySet().removeIf(key -> !isVolatile(key) && !key.equals(CopyMarker.KEY));
+        config.putAll(config());
+        return config;
+    }
+
     private Map<String, String> config() {
-        var config = new TreeMap<>(survey.rewrite().config(survey.instance().config()));
+        var config = new TreeMap<>(survey.rewrite().config(survey.instance()));
         config.keySet()
                 .removeIf(key ->
                         isVolatile(key)
