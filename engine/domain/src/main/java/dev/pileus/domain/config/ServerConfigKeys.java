@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
@@ -167,8 +166,6 @@ final class ServerConfigKeys {
 
     /// Validation rules for configuration values, with the stock servers' error messages.
     private static final class Rules {
-        private static final Set<String> WORDS =
-                Set.of("true", "1", "yes", "on", "false", "0", "no", "off");
 
         private Rules() {}
 
@@ -186,7 +183,7 @@ final class ServerConfigKeys {
         }
 
         static ValueRule bool() {
-            return value -> unless(WORDS.contains(value), "invalid boolean");
+            return value -> ValueRule.bool().complaint(value).map(_ -> "invalid boolean");
         }
 
         static ValueRule expiry() {
