@@ -119,10 +119,17 @@ public record ContainerSpec(
     /// A host file or directory that is mounted in the container.
     ///
     /// @param within the host directory that symbolic links in the source path must not leave
+    /// @param subPath the part of a source volume to mount, which is created as a directory if it
+    ///   is missing; empty for the whole source
     /// @param target the absolute path in the container
     /// @param shifted whether file owners are translated to the container's IDs
     public record Mount(
-            Path within, Path source, String target, boolean readOnly, boolean shifted) {}
+            Path within,
+            Path source,
+            String subPath,
+            String target,
+            boolean readOnly,
+            boolean shifted) {}
 
     /// A network interface.
     ///

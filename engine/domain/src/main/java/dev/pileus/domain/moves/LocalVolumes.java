@@ -1,8 +1,10 @@
 package dev.pileus.domain.moves;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.VolumeSource;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
@@ -23,7 +25,7 @@ final class LocalVolumes {
         new TreeMap<>(instance.expandedDevices())
                 .forEach((name, keys) -> {
                     var pool = keys.getOrDefault("pool", "");
-                    var source = keys.getOrDefault("source", "");
+                    var source = VolumeSource.of(keys).volume();
                     if (isVolume(keys)
                             && Volumes.all(reader).stream()
                                     .noneMatch(volume ->
@@ -43,6 +45,6 @@ final class LocalVolumes {
         return "disk".equals(keys.get("type"))
                 && !keys.getOrDefault("pool", "").isEmpty()
                 && !keys.getOrDefault("source", "").isEmpty()
-                && !"false".equals(keys.get("required"));
+                && Flags.isOn(keys.getOrDefault("required", "true"));
     }
 }

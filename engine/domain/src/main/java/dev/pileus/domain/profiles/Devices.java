@@ -216,7 +216,9 @@ public final class Devices {
         var pool = keys.getOrDefault("pool", "");
         if (!pool.isEmpty()
                 && List.of(keys.getOrDefault("source", "").split("/", -1)).contains("..")) {
-            throw new ApiException(400, "The source must be the name of a storage volume");
+            throw new ApiException(
+                    400,
+                    "The source must be the name of a storage volume, or a path in it without \"..\"");
         }
         if (!pool.isEmpty()
                 && reader.select("SELECT id FROM storage_pools WHERE name = ?", pool).isEmpty()) {

@@ -4,6 +4,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.VolumeSource;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import java.util.List;
@@ -20,7 +21,8 @@ final class VolumeUses {
             JOIN profiles_devices d ON d.id = pool.profile_device_id
             JOIN profiles p ON p.id = d.profile_id
             JOIN projects o ON o.id = p.project_id
-            WHERE pool.key = 'pool' AND pool.value = ? AND source.key = 'source' AND source.value = ?
+            WHERE pool.key = 'pool' AND pool.value = ? AND source.key = 'source'
+            AND instr(source.value || '/', ? || '/') = 1
             ORDER BY o.name, p.name\
             """;
 
@@ -58,7 +60,7 @@ final class VolumeUses {
     private static boolean names(Map<String, String> device, StoredVolume volume) {
         return "disk".equals(device.get("type"))
                 && volume.pool().equals(device.get("pool"))
-                && volume.name().equals(device.get("source"));
+                && volume.name().equals(VolumeSource.of(device).volume());
     }
 
     private static boolean sees(Reader reader, String project, StoredVolume volume) {

@@ -54,7 +54,10 @@ public final class LxcDevices implements LiveDevices {
     }
 
     private void mount(long process, MountView view, ContainerSpec.Mount mount) throws IOException {
-        try (var source = find(mount.within(), mount.source())) {
+        try (var source =
+                mount.subPath().isEmpty()
+                        ? find(mount.within(), mount.source())
+                        : VolumeSubPath.open(mount.source(), mount.subPath())) {
             places.make(process, mount.target(), Files.isDirectory(source.path()));
             view.show(source, mount.target(), mount.readOnly(), mount.shifted());
         }

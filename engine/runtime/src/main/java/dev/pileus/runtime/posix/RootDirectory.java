@@ -34,6 +34,7 @@ public final class RootDirectory implements AutoCloseable {
     private static final long OPENAT2 = 437;
     private static final long NO_XDEV = 0x01;
     private static final long NO_MAGIC_LINKS = 0x02;
+    private static final long BENEATH = 0x08;
     private static final long IN_ROOT = 0x10;
 
     /// Maximum attempts of `openat2`, which fails with `EAGAIN` on a concurrent rename.
@@ -89,6 +90,13 @@ public final class RootDirectory implements AutoCloseable {
     /// @param follow whether to follow a symbolic link in the last component
     public Descriptor find(String path, boolean follow) throws IOException {
         return walk(path, follow);
+    }
+
+    /// Works as [#find] without a guard, but fails with `EXDEV` at an absolute symbolic link or a
+    /// `..` that would leave the directory.
+    public Descriptor findBeneath(String path) throws IOException {
+        check(path);
+        return open(directory.number(), path, Fcntl.O_PATH, 0, BENEATH | NO_MAGIC_LINKS);
     }
 
     /// Creates a file and opens it for writing.

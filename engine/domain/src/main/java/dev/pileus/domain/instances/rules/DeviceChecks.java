@@ -8,6 +8,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.Revision;
 import dev.pileus.domain.instances.Expansion;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.VolumeSource;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
@@ -94,7 +95,7 @@ public final class DeviceChecks {
                                 VOLUME,
                                 member,
                                 owner,
-                                keys.getOrDefault("source", ""),
+                                VolumeSource.of(keys).volume(),
                                 keys.getOrDefault("pool", ""))
                         .forEach(row ->
                                 batch.add(
@@ -117,7 +118,7 @@ public final class DeviceChecks {
             var keys = devices.getOrDefault(disk, Map.of());
             var pool = keys.getOrDefault("pool", "");
             if (!pool.isEmpty() && Flags.isOn(keys.getOrDefault("required", "true"))) {
-                reader.select(WITHOUT_VOLUME, owner, keys.getOrDefault("source", ""), pool)
+                reader.select(WITHOUT_VOLUME, owner, VolumeSource.of(keys).volume(), pool)
                         .forEach(row -> without.add(row.number("id")));
             }
         }

@@ -7,6 +7,7 @@ import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.VolumeSource;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolVolume;
@@ -69,7 +70,8 @@ public final class DiskSources {
             Map<String, String> keys,
             Function<PoolVolume, Path> locate) {
         var pool = keys.getOrDefault("pool", "");
-        var source = keys.getOrDefault("source", "");
+        var inVolume = VolumeSource.of(keys);
+        var source = pool.isEmpty() ? keys.getOrDefault("source", "") : inVolume.volume();
         var found =
                 pool.isEmpty()
                         ? onHost(instance.project(), device, source)
@@ -92,6 +94,7 @@ public final class DiskSources {
                 new ContainerSpec.Mount(
                         found.get().within(),
                         found.get().path(),
+                        pool.isEmpty() ? "" : inVolume.path(),
                         keys.getOrDefault("path", ""),
                         isOn(keys, "readonly"),
                         !instance.flag("security.privileged")
@@ -135,7 +138,7 @@ public final class DiskSources {
     private record Source(Path within, Path path) {}
 
     private PoolVolume volume(String project, String pool, String volume) {
-        if (volume.contains("/") || volume.startsWith(".")) {
+        if (volume.isEmpty() || volume.startsWith(".")) {
             throw new ApiException(400, "Invalid volume name \"%s\"".formatted(volume));
         }
         var owner =
