@@ -10,6 +10,7 @@ import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeCopier;
+import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import java.nio.file.Path;
@@ -52,6 +53,21 @@ public final class InstanceVolumes {
                         volume.replaceWith(
                                 volume.temporary(VolumeName.Purpose.RESTORED, instance.id())));
         return volume;
+    }
+
+    /// Gives a root disk its own quota back, if that was raised for a start. The caller holds the
+    /// instance's lock.
+    public void restoreQuota(StoredInstance instance) {
+        var volume = of(instance);
+        var marker = volume.temporary(VolumeName.Purpose.QUOTA, instance.id());
+        if (volume.hasSoftQuotas() && marker.exists()) {
+            var quota = marker.usage(VolumeDriver.CURRENT).total();
+            // Ignores a marker without a quota: the daemon died while it created that.
+            if (quota > 0) {
+                volume.resize(quota);
+            }
+            marker.delete();
+        }
     }
 
     /// Mounts an instance's volume unless it is mounted. The caller holds the instance's lock.

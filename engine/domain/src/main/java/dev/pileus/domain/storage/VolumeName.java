@@ -30,12 +30,16 @@ public record VolumeName(Kind kind, String name) {
         /// Marks a volume or snapshot that is being renamed, moved or deleted.
         MOVING,
         /// Marks a temporary snapshot that is being exported. Also marks the empty marker volume
-        /// that exists while an instance is frozen for a snapshot, so that crash recovery unfreezes
-        /// the instance.
+        /// that exists while an instance is frozen for a snapshot or copy, so that crash recovery
+        /// unfreezes the instance.
         SNAPSHOT,
         /// Marks a volume that holds the files from before a restore. Only earlier releases create
         /// it.
-        ASIDE;
+        ASIDE,
+
+        /// Marks the empty volume that holds a root disk's own quota while that is raised for a
+        /// start.
+        QUOTA;
 
         /// Returns the temporary name `.PURPOSE.ROW`. It holds the database row ID of the instance,
         /// volume or snapshot, so that it is still found after a rename.

@@ -153,5 +153,6 @@ public final class InstanceRecovery {
         volume.replaceWith(volume.temporary(Purpose.RESTORED, instance.id()));
         volume.temporary(Purpose.INCOMING, instance.id()).delete();
         volume.temporary(Purpose.REFRESH, instance.id()).delete();
+        volumes.restoreQuota(instance);
     }
 }

@@ -5,6 +5,8 @@ import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -42,6 +44,7 @@ final class RootQuotas {
     ///
     /// @throws ApiException if the driver cannot apply the size
     void apply(StoredInstance instance) {
+        volumes.restoreQuota(instance);
         var size = InstanceVolumes.rootSize(instance.expandedDevices());
         if (instance.whole() && !size.equals(applied.getOrDefault(instance.id(), ""))) {
             volumes.of(instance).resize(volumes.settings(instance).size());
@@ -50,7 +53,8 @@ final class RootQuotas {
     }
 
     /// Starts an instance with a margin on the quota of a full root disk, since templates and LXC
-    /// create files in it. The margin is added to the quota, so restarts cannot make it grow.
+    /// create files in it. The margin is added to the quota, so restarts cannot make it grow. A
+    /// marker volume keeps the quota for `InstanceRecovery`, in case the daemon dies meanwhile.
     void withRoom(StoredInstance instance, Runnable start) {
         var volume = volumes.of(instance);
         long used = volume.countedUsage();
@@ -59,11 +63,22 @@ final class RootQuotas {
             start.run();
             return;
         }
-        volume.resize(PoolVolume.withMargin(quota));
         try {
+            volume.temporary(VolumeName.Purpose.QUOTA, instance.id())
+                    .create(new VolumeSettings(quota, ""));
+            volume.resize(PoolVolume.withMargin(quota));
             start.run();
         } finally {
-            volume.resize(quota);
+            restore(instance);
+        }
+    }
+
+    /// Takes the margin away. A failure does not hide the start's outcome, since recovery retries.
+    private void restore(StoredInstance instance) {
+        try {
+            volumes.restoreQuota(instance);
+        } catch (ApiException e) {
+            LOG.warn("The root disk of {} keeps a margin for now: {}", instance.url(), e.text());
         }
     }
 
