@@ -80,6 +80,15 @@ public final class HostPipe implements AutoCloseable {
         return from(NOTHING, command, Sandbox.NONE);
     }
 
+    /// Starts a command without input, whose harmless warnings [#requireSuccess(int, int)] can
+    /// tolerate.
+    ///
+    /// @param harmless tests a line of standard error
+    public static HostPipe from(List<String> command, Predicate<String> harmless) {
+        return start(
+                command, Redirect.from(NOTHING.toFile()), Redirect.PIPE, harmless, Sandbox.NONE);
+    }
+
     /// Starts a command and discards its standard output; write its standard input to [#input].
     ///
     /// @throws ApiException 500 if the command cannot be started
@@ -119,7 +128,7 @@ public final class HostPipe implements AutoCloseable {
         run(command, NOTHING);
     }
 
-    /// Runs a command to completion without input. Besides 0, accepts the exit code `code` if
+    /// Runs a command to completion without input. Besides 0, accepts exit codes up to `code` if
     /// standard error has at least one line and all its lines are harmless.
     ///
     /// @param harmless tests a line of standard error; error messages begin at the first other line
@@ -180,14 +189,14 @@ public final class HostPipe implements AutoCloseable {
         requireSuccess(status, 0);
     }
 
-    /// Waits for the process to exit, and throws unless the exit code is 0, or is `tolerated` while
-    /// standard error has at least one line and all its lines are harmless.
+    /// Waits for the process to exit, and throws unless the exit code is 0, or at most `tolerated`
+    /// while standard error has at least one line and all its lines are harmless.
     public void requireSuccess(int status, int tolerated) {
         try {
             var code = process.waitFor();
             // bounded wait: a child of the process may keep standard error open
-            listener.join(code != 0 && code == tolerated ? VERDICT_TIMEOUT : DRAIN_TIMEOUT);
-            if (code != 0 && !(code == tolerated && onlyHarmless)) {
+            listener.join(code != 0 && code <= tolerated ? VERDICT_TIMEOUT : DRAIN_TIMEOUT);
+            if (code != 0 && !(code <= tolerated && onlyHarmless)) {
                 throw new ApiException(
                         status,
                         "%s failed: %s".formatted(name, words.isEmpty() ? code : explained(words)));

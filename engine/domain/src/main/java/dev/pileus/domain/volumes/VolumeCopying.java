@@ -109,7 +109,11 @@ public final class VolumeCopying {
         // still writing.
         var staged = places.incoming(volume);
         var samePool = source.member() == here.id() && source.pool().equals(volume.pool());
-        if (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty())) {
+        // Prefers differences for a volume in use, since they cope with files that shrink.
+        var inUse =
+                snapshot.isEmpty()
+                        && !database.read(reader -> VolumeUses.instances(reader, source)).isEmpty();
+        if (!samePool && (inUse || staged.needsDifferences(!volume.snapshots().isEmpty()))) {
             pullDifferences(source, snapshot, volume, staged);
         } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =

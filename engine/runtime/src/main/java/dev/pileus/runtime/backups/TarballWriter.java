@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.tar.TarRepair;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.runtime.HostPipe;
+import dev.pileus.runtime.LiveTar;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -28,10 +29,6 @@ final class TarballWriter implements ArchiveWriter {
     static final int END_MARKER = 1024;
 
     private static final int BUFFER = 1 << 16;
-
-    /// A shell wrapper that treats tar's exit code 1 as success: files changed or were deleted
-    /// while it read them.
-    private static final List<String> TOLERANT = List.of("sh", "-c", "\"$@\" || [ $? = 1 ]", "sh");
 
     private final OutputStream tarball;
     private final @Nullable Compressor compressor;
@@ -109,39 +106,38 @@ final class TarballWriter implements ArchiveWriter {
 
     private void add(String name, Path folder, List<String> selection)
             throws IOException, InterruptedException {
-        var command = new ArrayList<>(TOLERANT);
-        command.addAll(
-                List.of(
-                        "tar",
-                        "--create",
-                        "--file=-",
-                        "--directory=" + folder,
-                        "--format=posix",
-                        "--pax-option=delete=atime,delete=ctime",
-                        "--warning=none",
-                        "--numeric-owner",
-                        "--xattrs",
-                        "--xattrs-include=*",
-                        "--sparse",
-                        "--transform=s,^\\.," + name.replaceAll("[\\\\&,]", "\\\\$0") + ",S"));
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                "--file=-",
+                                "--directory=" + folder,
+                                "--format=posix",
+                                "--pax-option=delete=atime,delete=ctime",
+                                "--numeric-owner",
+                                "--xattrs",
+                                "--xattrs-include=*",
+                                "--sparse",
+                                "--transform=s,^\\.,"
+                                        + name.replaceAll("[\\\\&,]", "\\\\$0")
+                                        + ",S"));
         if (BackupCheck.isOfInstance(name)) {
             // Excludes a backup.yaml that came with the image, since the backup has its own with
             // the instance's configuration.
             command.addAll(List.of("--anchored", "--exclude=./backup.yaml"));
         }
         command.addAll(selection);
-        try (var tar = HostPipe.from(command)) {
+        try (var tar = LiveTar.start(command)) {
             try {
                 TarRepair.copyEntries(tar.output(), tarball);
             } catch (EOFException e) {
                 // Prefers tar's own error, unless it is the client that has gone and tar still
                 // runs.
                 if (tar.output().read() < 0) {
-                    tar.requireSuccess(500);
+                    LiveTar.requireSuccess(tar);
                 }
                 throw e;
             }
-            tar.requireSuccess(500);
+            LiveTar.requireSuccess(tar);
         }
     }
 

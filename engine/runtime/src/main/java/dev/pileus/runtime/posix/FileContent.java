@@ -32,7 +32,9 @@ public final class FileContent implements AutoCloseable {
     }
 
     /// Fills a buffer, with zeros beyond the end of the file.
-    public void read(long offset, MemorySegment buffer) throws IOException {
+    ///
+    /// @return the number of bytes that the file had
+    public long read(long offset, MemorySegment buffer) throws IOException {
         for (var done = 0L; done < buffer.byteSize(); ) {
             var rest = buffer.asSlice(done);
             var at = offset + done;
@@ -40,10 +42,11 @@ public final class FileContent implements AutoCloseable {
                     file.whileOpen(_ -> Libc.PREAD.call(file.number(), rest, rest.byteSize(), at));
             if (count == 0) {
                 rest.fill((byte) 0);
-                return;
+                return done;
             }
             done += count;
         }
+        return buffer.byteSize();
     }
 
     public void write(long offset, MemorySegment buffer) throws IOException {

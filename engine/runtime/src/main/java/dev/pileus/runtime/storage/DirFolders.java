@@ -9,6 +9,7 @@ import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
+import dev.pileus.runtime.transfer.TreeDifferences;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +35,11 @@ public final class DirFolders implements RootFolders {
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private static final String DELETED = ".deleted-";
+
+    /// Matches the messages of `cp` for an entry that has vanished or was replaced.
+    private static final Pattern CHANGED =
+            Pattern.compile(
+                    "(No such file or directory|No such device or address|No data available|(Not|Is) a directory|Invalid argument|levels of symbolic links|replaced while being copied)$");
 
     /// Name prefix of the directories that this daemon has renamed for deletion.
     private static final String OWN = DELETED + UUID.randomUUID() + "-";
@@ -62,7 +69,8 @@ public final class DirFolders implements RootFolders {
         }
     }
 
-    /// Copies a directory recursively, preserving owners, modes, links, attributes and devices.
+    /// Copies a directory recursively, preserving owners, modes, links, attributes and devices. Its
+    /// entries may change meanwhile.
     ///
     /// @param to must not exist; a partial copy is removed on failure
     public void copy(Path from, Path to) throws InterruptedException {
@@ -72,18 +80,14 @@ public final class DirFolders implements RootFolders {
         }
         try (var source = LinkFreeDirectory.at(from)) {
             makeParent(to);
-            requireDone(
-                    "copy",
-                    from,
-                    HostProgram.of(
-                                    "cp",
-                                    "--archive",
-                                    "--reflink=auto",
-                                    "--no-target-directory",
-                                    "--",
-                                    source.path() + "/.",
-                                    to.toString())
-                            .run(TIMEOUT));
+            if (!copyUnlessChanged(source.path(), to)) {
+                make(to);
+                TreeDifferences.copy(from, to);
+            }
+            if (!exists(from) || !Files.isSameFile(from, source.path())) {
+                throw new ApiException(
+                        409, "The source was renamed, replaced or deleted while it was copied");
+            }
             // Syncs the copy to disk, because the caller may delete the source next.
             settle(to);
         } catch (IOException e) {
@@ -91,6 +95,35 @@ public final class DirFolders implements RootFolders {
         } catch (RuntimeException | InterruptedException e) {
             delete(to);
             throw e;
+        }
+    }
+
+    /// Runs `cp`, which is faster than [TreeDifferences] and shares data where the file system can.
+    ///
+    /// @return false if it has stumbled over a changing entry. Its copy is then useless, since it
+    ///   also omits files that were only replaced.
+    private static boolean copyUnlessChanged(Path from, Path to) throws InterruptedException {
+        var command =
+                List.of(
+                        "cp",
+                        "--archive",
+                        "--reflink=auto",
+                        "--no-target-directory",
+                        "--",
+                        from + "/.",
+                        to.toString());
+        try (var cp = HostPipe.from(command)) {
+            cp.requireSuccess(500);
+            return true;
+        } catch (ApiException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            var first = e.text().lines().findFirst().orElse("");
+            if (CHANGED.matcher(first).find()) {
+                return false;
+            }
+            throw refusal("copy", to, first);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.runtime.storage;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.runtime.HostPipe;
+import dev.pileus.runtime.LiveTar;
 import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class TarStreams {
     private static final int DIGEST = 32;
 
     /// Opens a stream of a directory, which the caller must close. The stream fails before its end
-    /// if part of the directory is unreadable.
+    /// if part of the directory is unreadable, or a file shrinks while it is read.
     public InputStream read(Path folder) {
         return new DigestedTarball(Tar.reading(folder));
     }
@@ -166,7 +167,7 @@ public final class TarStreams {
 
         private InputStream end() throws IOException {
             try {
-                tar.requireSuccess(500);
+                LiveTar.requireSuccess(tar);
             } catch (ApiException e) {
                 throw new IOException(e.text(), e);
             }
@@ -192,37 +193,31 @@ public final class TarStreams {
                         "--format=posix",
                         "--file=-");
 
-        /// Exit code of tar when files changed or were deleted while it read them. It counts as
-        /// success, since volumes may be copied while in use.
-        private static final int CHANGED = 1;
-
         private Tar() {}
 
         /// Starts archiving a directory to the pipe's output.
         static HostPipe reading(Path folder) {
-            return HostPipe.from(
-                    Stream.concat(
-                                    Stream.of(
-                                            "sh", "-c", "\"$@\" || [ $? = " + CHANGED + " ]", "sh"),
-                                    command(folder, "--create", "--sparse", ".").stream())
-                            .toList());
+            return LiveTar.start(arguments(folder, "--sparse", "."));
         }
 
         /// Starts extracting the pipe's input into an existing directory.
         static HostPipe filling(Path folder) {
             return HostPipe.into(
-                    command(
-                            folder,
-                            "--extract",
-                            "--same-owner",
-                            "--preserve-permissions",
-                            "--delay-directory-restore"),
+                    Stream.concat(
+                                    Stream.of("tar"),
+                                    arguments(
+                                            folder,
+                                            "--extract",
+                                            "--same-owner",
+                                            "--preserve-permissions",
+                                            "--delay-directory-restore")
+                                            .stream())
+                            .toList(),
                     ArchiveSandbox.filling(folder));
         }
 
-        private static List<String> command(Path folder, String... arguments) {
-            return Stream.of(
-                            List.of("tar", "--directory=" + folder), EVERYTHING, List.of(arguments))
+        private static List<String> arguments(Path folder, String... more) {
+            return Stream.of(List.of("--directory=" + folder), EVERYTHING, List.of(more))
                     .flatMap(List::stream)
                     .toList();
         }

@@ -52,6 +52,7 @@ final class ChunkComparison implements AutoCloseable {
         private final EntryMetadata metadata;
         private final @Nullable IndexReader base;
         private boolean opened;
+        private long end = Long.MAX_VALUE;
         private @Nullable Chunk had;
 
         private FilePatch(String name, EntryMetadata metadata, @Nullable IndexReader base) {
@@ -82,7 +83,10 @@ final class ChunkComparison implements AutoCloseable {
                     var number = offset / Wire.CHUNK;
                     var start = number * Wire.CHUNK;
                     var length = (int) Math.min(Wire.CHUNK, size - start);
-                    content.read(start, buffer.asSlice(0, length));
+                    var found = content.read(start, buffer.asSlice(0, length));
+                    if (found < length) {
+                        end = Math.min(end, start + found);
+                    }
                     MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
                     offset = start + length;
                     if (!sparse || !Wire.isZero(bytes, 0, length)) {
@@ -96,6 +100,11 @@ final class ChunkComparison implements AutoCloseable {
             if (opened) {
                 difference.closeFile();
             }
+        }
+
+        /// Returns the offset at which the file ended early; `Long.MAX_VALUE` if it did not.
+        long end() {
+            return end;
         }
 
         private void chunk(long number, int length, boolean sparse) throws IOException {

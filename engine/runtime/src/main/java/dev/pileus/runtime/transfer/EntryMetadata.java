@@ -79,6 +79,11 @@ record EntryMetadata(
         return new EntryMetadata(mode, uid, gid, size, 1, accessed, modified, target, attributes);
     }
 
+    EntryMetadata withSize(long bytes) {
+        return new EntryMetadata(
+                mode, uid, gid, bytes, device, accessed, modified, target, attributes);
+    }
+
     boolean isReadOnlySubvolume() {
         return type() == EntryStatus.DIRECTORY && device == 1;
     }

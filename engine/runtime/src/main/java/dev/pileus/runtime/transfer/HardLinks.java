@@ -11,8 +11,8 @@ import java.util.Optional;
 /// Remembers the first name of each file that has several, in native memory: a tree of backups has
 /// millions of them. A hash table with linear probing. One thread creates, uses and closes it.
 final class HardLinks implements AutoCloseable {
-    /// The `long`s of a slot: device, inode, and the offset of the path, which is 0 in a free slot
-    /// and negative if the file was created in this pass.
+    /// The `long`s of a slot: [#origin], inode, and the offset of the path, which is 0 in a free
+    /// slot and negative if the file was created in this pass.
     private static final int SLOT = 3;
 
     private final Arena arena = Arena.ofConfined();
@@ -29,7 +29,7 @@ final class HardLinks implements AutoCloseable {
     record FirstName(String path, boolean created) {}
 
     Optional<FirstName> find(Version file) {
-        var offset = table.getAtIndex(JAVA_LONG, slot(file.device(), file.inode()) + 2);
+        var offset = table.getAtIndex(JAVA_LONG, slot(origin(file), file.inode()) + 2);
         return offset == 0
                 ? Optional.empty()
                 : Optional.of(
@@ -42,11 +42,18 @@ final class HardLinks implements AutoCloseable {
             paths = arena.allocate(2 * (end + length)).copyFrom(paths);
         }
         paths.setString(end, first.path(), ISO_8859_1);
-        put(file.device(), file.inode(), first.created() ? -end : end);
+        put(origin(file), file.inode(), first.created() ? -end : end);
         end += length;
         if (++count * 2 > slots) {
             grow();
         }
+    }
+
+    /// Combines a file's device and ctime, since a deleted file's inode number may be given to
+    /// another file during a pass.
+    private static long origin(Version file) {
+        return (file.device() << 32)
+                ^ (file.changed().seconds() * 1_000_000_000L + file.changed().nanos());
     }
 
     private void grow() {

@@ -30,6 +30,7 @@ final class TreeComparison implements AutoCloseable {
     private final DifferenceWriter difference;
     private final IndexWriter index;
     private final Trust trust;
+    private final boolean last;
 
     private final ChunkComparison chunks;
     private final HardLinks links = new HardLinks();
@@ -52,11 +53,14 @@ final class TreeComparison implements AutoCloseable {
     /// Prepares a pass that writes the changes to `difference` and the next index to `index`.
     ///
     /// @param base the receiver's index; null to replace the receiver's whole tree
+    /// @param last whether the next index is discarded, so that the copy may deviate from it
     TreeComparison(
             @Nullable IndexReader base,
             DifferenceWriter difference,
             IndexWriter index,
-            Trust trust) {
+            Trust trust,
+            boolean last) {
+        this.last = last;
         this.base = base;
         this.difference = difference;
         this.index = index;
@@ -221,6 +225,11 @@ final class TreeComparison implements AutoCloseable {
         }
         patch.compare(file, status.allocated() < status.size());
         index.endFile();
+        if (last && patch.end() < status.size()) {
+            // Cuts off the zeros that stand for the lost end of a file that has shrunk.
+            difference.open(name, false, metadata.withSize(patch.end()));
+            difference.closeFile();
+        }
         remember(name, status, had == null);
     }
 

@@ -68,19 +68,35 @@ public final class TreeDifferences implements Differences {
         });
     }
 
+    /// Copies a tree whose entries may change meanwhile into an existing directory, durably.
+    public static void copy(Path from, Path to) throws InterruptedException {
+        try (var difference =
+                new ProducedStream(output -> {
+                    try (var root = PathHandle.at(from)) {
+                        compare(root, null, output, null, Trust.NONE);
+                    }
+                })) {
+            apply(to, difference, true);
+        }
+    }
+
+    /// Runs one pass.
+    ///
+    /// @param index receives the next index; null if no pass follows
     private static void compare(
             PathHandle root,
             @Nullable SpillBuffer base,
             OutputStream difference,
-            OutputStream index,
+            @Nullable OutputStream index,
             Trust trust)
             throws IOException {
         try (var comparison =
                 new TreeComparison(
                         base == null ? null : new IndexReader(base.read()),
                         new DifferenceWriter(difference),
-                        new IndexWriter(index),
-                        trust)) {
+                        new IndexWriter(index == null ? OutputStream.nullOutputStream() : index),
+                        trust,
+                        index == null)) {
             comparison.run(root);
         } catch (EOFException e) {
             throw new IOException("the description of the target ended early", e);
@@ -149,12 +165,7 @@ public final class TreeDifferences implements Differences {
             try (var base = received) {
                 var next = new SpillBuffer(scratch, memory);
                 received = next;
-                compare(
-                        root,
-                        base,
-                        difference,
-                        pass == Pass.LAST ? OutputStream.nullOutputStream() : next,
-                        trust);
+                compare(root, base, difference, pass == Pass.LAST ? null : next, trust);
             }
             ready = pass != Pass.LAST;
         }

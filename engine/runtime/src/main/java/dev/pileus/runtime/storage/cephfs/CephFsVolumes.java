@@ -99,9 +99,16 @@ final class CephFsVolumes extends MountedVolumes {
     }
 
     @Override
-    public void clone(VolumeName from, String snapshot, VolumeName to) {
-        files.runLong("cp", "--archive", "--no-target-directory", path(from, snapshot), mount(to));
-        files.flush(path(to));
+    public void clone(VolumeName from, String snapshot, VolumeName to) throws InterruptedException {
+        if (snapshot.isEmpty()) {
+            // Uses tar for files that may be in use, since cp fails if one vanishes.
+            create(to, VolumeSettings.DEFAULT);
+            copy(from, CURRENT, to, CURRENT);
+        } else {
+            files.runLong(
+                    "cp", "--archive", "--no-target-directory", path(from, snapshot), mount(to));
+            files.flush(path(to));
+        }
         resize(to, quota(from));
     }
 
