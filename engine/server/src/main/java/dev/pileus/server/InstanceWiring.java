@@ -172,7 +172,8 @@ final class InstanceWiring implements AutoCloseable {
                         Instances::counts,
                         new ScriptletService(base.clusterSettings, members, clusterData));
         var filler =
-                new RootVolumeFiller(base.global, images, imageVolumes, volumes, new DirFolders());
+                new RootVolumeFiller(
+                        base.global, images, imageVolumes, volumes, new DirFolders(), work, power);
         creation = creation(images, filler);
         rebuilds =
                 new RebuildService(

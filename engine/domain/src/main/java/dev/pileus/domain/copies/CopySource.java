@@ -8,9 +8,11 @@ import dev.pileus.domain.backups.VolumeAccess;
 import dev.pileus.domain.copies.CopyLink.Selection;
 import dev.pileus.domain.copies.CopyOffer.OfferedInstance;
 import dev.pileus.domain.copies.CopyOperations.CopySubject;
+import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.transfer.DifferencePulls;
+import dev.pileus.domain.transfer.Freezer;
 import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
@@ -54,6 +56,7 @@ public final class CopySource {
             boolean instanceOnly,
             boolean containerOnly,
             boolean volumeOnly,
+            boolean allowInconsistent,
             @Nullable RemoteOperation target) {
         private boolean withSnapshots() {
             return !instanceOnly && !containerOnly && !volumeOnly;
@@ -133,9 +136,14 @@ public final class CopySource {
                         instance.own(),
                         running,
                         all ? instances.snapshots().list(instance) : List.of());
+        var files = instances.volumes().whole(instance);
+        var freezer =
+                wanted.allowInconsistent()
+                        ? Freezer.NONE
+                        : new InstanceFreezer(instances.containers(), instance, files);
         send(
                 new CopyOffer(all, offered, List.of()),
-                new OfferedFiles(instances.volumes().whole(instance), id, snapshot, running),
+                new OfferedFiles(files, id, snapshot, running, freezer),
                 link);
     }
 
@@ -150,14 +158,15 @@ public final class CopySource {
         var snapshots = all ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
         // Always treats a custom volume's current files as in use, since an instance can start to
         // use it at any time.
-        var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty());
+        var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty(), Freezer.NONE);
         send(new CopyOffer(all, null, snapshots), offered, link);
     }
 
     /// The volume whose files a copy sends, and whether they may change meanwhile.
     ///
     /// @param last the snapshot that becomes the target's current files, or [VolumeDriver#CURRENT]
-    private record OfferedFiles(PoolVolume volume, long row, String last, boolean inUse) {}
+    private record OfferedFiles(
+            PoolVolume volume, long row, String last, boolean inUse, Freezer freezer) {}
 
     private void send(CopyOffer offer, OfferedFiles files, CopyLink link)
             throws InterruptedException {
@@ -175,7 +184,7 @@ public final class CopySource {
             }
             if (files.inUse()) {
                 DifferencePulls.sendOwnFiles(
-                        outgoing, files.volume(), files.row(), link::sendStream);
+                        outgoing, files.volume(), files.row(), files.freezer(), link::sendStream);
             } else {
                 outgoing.send(files.volume(), files.last(), link::sendStream);
             }

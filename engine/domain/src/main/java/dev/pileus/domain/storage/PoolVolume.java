@@ -264,6 +264,10 @@ public final class PoolVolume {
         return driver.usage(name, snapshot);
     }
 
+    public boolean hasSubvolumes() {
+        return driver.hasSubvolumes();
+    }
+
     public boolean hasSoftQuotas() {
         return driver.hasSoftQuotas();
     }

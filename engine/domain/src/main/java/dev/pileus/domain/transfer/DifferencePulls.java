@@ -65,7 +65,13 @@ public final class DifferencePulls {
     /// @param parts the IDs of the snapshots to copy, oldest first, followed by one ID that selects
     ///   the receiving volume's new contents: a snapshot's, or [#OWN_FILES] for the source's
     ///   current files
-    public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
+    /// @param allowInconsistent whether a running source instance is not frozen
+    public record Origin(
+            long member,
+            VolumeName.Kind kind,
+            long row,
+            List<Long> parts,
+            boolean allowInconsistent) {
         public Origin {
             parts = List.copyOf(parts);
         }
@@ -73,6 +79,14 @@ public final class DifferencePulls {
         public Origin(
                 long member, VolumeName.Kind kind, long row, List<Long> snapshots, long last) {
             this(member, kind, row, Stream.concat(snapshots.stream(), Stream.of(last)).toList());
+        }
+
+        public Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
+            this(member, kind, row, parts, false);
+        }
+
+        public Origin allowingInconsistent(boolean allowed) {
+            return new Origin(member, kind, row, parts, allowed);
         }
     }
 
@@ -95,7 +109,12 @@ public final class DifferencePulls {
     }
 
     /// A volume, with the names of its snapshots by row ID.
-    public record FoundVolume(PoolVolume volume, Map<Long, String> snapshots) {}
+    public record FoundVolume(PoolVolume volume, Map<Long, String> snapshots, Freezer freezer) {
+
+        public FoundVolume(PoolVolume volume, Map<Long, String> snapshots) {
+            this(volume, snapshots, Freezer.NONE);
+        }
+    }
 
     private record Offer(KeyedLocks locks, VolumeFinder finder) {}
 
@@ -169,7 +188,9 @@ public final class DifferencePulls {
             var usage = parts.get(index) == OWN_FILES ? source.volume().countedUsage() : 0;
             var sink = sink(request, new Part(request.id(), index, usage));
             if (parts.get(index) == OWN_FILES) {
-                sendOwnFiles(outgoing, source.volume(), request.origin().row(), sink);
+                var freezer =
+                        request.origin().allowInconsistent() ? Freezer.NONE : source.freezer();
+                sendOwnFiles(outgoing, source.volume(), request.origin().row(), freezer, sink);
                 continue;
             }
             var snapshot = source.snapshots().get(parts.get(index));
@@ -181,11 +202,13 @@ public final class DifferencePulls {
     }
 
     /// Sends a volume's current files. On a copy-on-write pool, where cloning costs nothing, it
-    /// sends a temporary clone, so that the files of a volume in use are consistent.
-    public static void sendOwnFiles(Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
+    /// sends a temporary clone, so that the files of a volume in use are consistent. Other pools
+    /// need the freezer for that.
+    public static void sendOwnFiles(
+            Outgoing outgoing, PoolVolume volume, long row, Freezer freezer, StreamSink sink)
             throws InterruptedException {
         if (!volume.has(PoolFeature.COPY_ON_WRITE)) {
-            outgoing.send(volume, VolumeDriver.CURRENT, sink);
+            freezer.whileFrozen(() -> outgoing.send(volume, VolumeDriver.CURRENT, sink));
             return;
         }
         var clone = volume.temporary(VolumeName.Purpose.INCOMING, row);

@@ -191,7 +191,9 @@ public final class TestServer implements AutoCloseable {
                         checks,
                         volumes,
                         clock);
-        var filler = new RootVolumeFiller(database, new OneImage(), unpacked, volumes, folders);
+        var filler =
+                new RootVolumeFiller(
+                        database, new OneImage(), unpacked, volumes, folders, work, runner);
         var builder = new InstanceBuilder(database, filler, power, work, removal, events);
         creation = new CreationService(database, here, reservation, builder, operations);
         rebuilds =

@@ -186,5 +186,16 @@ public final class CreationService {
     ///
     /// @param instance the instance, located on the member that builds it
     /// @param destination the member that it is transferred to afterwards; empty if it stays
-    public record PlacedInstance(StoredInstance instance, String destination) {}
+    /// @param allowInconsistent whether a running instance that it is copied from is not frozen
+    public record PlacedInstance(
+            StoredInstance instance, String destination, boolean allowInconsistent) {
+
+        public PlacedInstance(StoredInstance instance, String destination) {
+            this(instance, destination, false);
+        }
+
+        public PlacedInstance allowingInconsistent(boolean allowed) {
+            return new PlacedInstance(instance, destination, allowed);
+        }
+    }
 }

@@ -57,7 +57,9 @@ public final class InstanceBuilder {
                 wanted,
                 delivery,
                 progress,
-                instance -> filler.fill(instance, wanted.source(), progress));
+                instance ->
+                        filler.fill(
+                                instance, wanted.source(), placed.allowInconsistent(), progress));
     }
 
     void build(

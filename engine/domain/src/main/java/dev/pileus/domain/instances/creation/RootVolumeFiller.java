@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
+import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolume;
@@ -13,9 +14,12 @@ import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.instances.creation.ImageSource.BaseImage;
+import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.operations.Progress;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.transfer.Freezer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +31,24 @@ public final class RootVolumeFiller {
     private final ImageVolumes unpacked;
     private final InstanceVolumes volumes;
     private final RootFolders roots;
+    private final KeyedLocks work;
+    private final InstanceRunner power;
 
     public RootVolumeFiller(
             Database database,
             ImageSource images,
             ImageVolumes unpacked,
             InstanceVolumes volumes,
-            RootFolders roots) {
+            RootFolders roots,
+            KeyedLocks work,
+            InstanceRunner power) {
         this.database = database;
         this.images = images;
         this.unpacked = unpacked;
         this.volumes = volumes;
         this.roots = roots;
+        this.work = work;
+        this.power = power;
     }
 
     /// Fills a new instance's volume from its source. The files are written to a temporary volume
@@ -46,13 +56,17 @@ public final class RootVolumeFiller {
     /// writing.
     ///
     /// @return the statements that record the image's use, which the caller adds to its next write
-    Batch fill(StoredInstance instance, InstanceSource source, Progress progress)
+    Batch fill(
+            StoredInstance instance,
+            InstanceSource source,
+            boolean allowInconsistent,
+            Progress progress)
             throws InterruptedException {
         var pending =
                 switch (source.type()) {
                     case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
                     case "copy" -> {
-                        copy(instance, source);
+                        copy(instance, source, allowInconsistent);
                         yield Batch.empty();
                     }
                     default -> stage(instance, Optional.empty(), progress);
@@ -125,10 +139,37 @@ public final class RootVolumeFiller {
         return volumes.of(instance).temporary(VolumeName.Purpose.INCOMING, instance.id());
     }
 
-    private void copy(StoredInstance instance, InstanceSource source) throws InterruptedException {
+    private void copy(StoredInstance instance, InstanceSource source, boolean allowInconsistent)
+            throws InterruptedException {
         var parts = source.source().split("/", 2);
         var project = source.project().isEmpty() ? instance.project() : source.project();
         var original = database.readLatest(reader -> Instances.known(reader, project, parts[0]));
+        var from = volumes.of(original);
+        var samePool = from.pool().equals(volumes.of(instance).pool());
+        var clones =
+                samePool
+                        && from.has(PoolFeature.COPY_ON_WRITE)
+                        && (source.withoutSnapshots()
+                                || snapshots(original).isEmpty()
+                                || from.hasSubvolumes());
+        var freezes = parts.length == 1 && !clones && !allowInconsistent;
+        // Takes the source's lock only if needed, so that copies of a template run in parallel.
+        if (samePool && !(freezes && power.power(original).isUp())) {
+            copyFiles(instance, source, original);
+            return;
+        }
+        work.<RuntimeException>alone(
+                original.id(),
+                _ -> {
+                    var now = Instances.resident(database, original.member(), original.id());
+                    var freezer = freezes ? power.freezer(now) : Freezer.NONE;
+                    freezer.whileFrozen(() -> copyFiles(instance, source, now));
+                });
+    }
+
+    private void copyFiles(StoredInstance instance, InstanceSource source, StoredInstance original)
+            throws InterruptedException {
+        var parts = source.source().split("/", 2);
         var from = volumes.of(original);
         var before = snapshots(original);
         var settings = volumes.settings(instance);

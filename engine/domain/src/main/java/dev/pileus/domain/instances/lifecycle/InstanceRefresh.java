@@ -84,7 +84,8 @@ public final class InstanceRefresh {
                                     .collect(
                                             Collectors.toMap(
                                                     StoredInstanceSnapshot::id,
-                                                    StoredInstanceSnapshot::name)));
+                                                    StoredInstanceSnapshot::name)),
+                            power.freezer(instance));
                 });
     }
 
@@ -115,7 +116,8 @@ public final class InstanceRefresh {
     ///
     /// @throws ApiException 400 if it is running, protected or its own source, 404 if the source is
     ///   missing
-    public Operation refreshing(StoredInstance instance, InstanceSource source) {
+    public Operation refreshing(
+            StoredInstance instance, InstanceSource source, boolean allowInconsistent) {
         requireReplaceable(instance);
         var original = database.readLatest(reader -> original(reader, instance, source));
         return operations.start(
@@ -124,7 +126,12 @@ public final class InstanceRefresh {
                                 _ ->
                                         work.alone(
                                                 instance.id(),
-                                                held -> refresh(held, original, source)))
+                                                held ->
+                                                        refresh(
+                                                                held,
+                                                                original,
+                                                                source,
+                                                                allowInconsistent)))
                         .in(instance.project())
                         .about("instances", instance.url()));
     }
@@ -175,7 +182,8 @@ public final class InstanceRefresh {
         instance.requireUnprotected();
     }
 
-    private void refresh(Held held, StoredInstance original, InstanceSource source)
+    private void refresh(
+            Held held, StoredInstance original, InstanceSource source, boolean allowInconsistent)
             throws InterruptedException {
         var offered = Optional.of(snapshots(original)).filter(_ -> !source.withoutSnapshots());
         procedure.fromMember(
@@ -184,11 +192,12 @@ public final class InstanceRefresh {
                 source.refreshExcludeOlder(),
                 missing ->
                         new Origin(
-                                original.member(),
-                                VolumeName.Kind.CONTAINER,
-                                original.id(),
-                                missing.stream().map(StoredInstanceSnapshot::id).toList(),
-                                DifferencePulls.OWN_FILES));
+                                        original.member(),
+                                        VolumeName.Kind.CONTAINER,
+                                        original.id(),
+                                        missing.stream().map(StoredInstanceSnapshot::id).toList(),
+                                        DifferencePulls.OWN_FILES)
+                                .allowingInconsistent(allowInconsistent));
     }
 
     private Target target(long row) {

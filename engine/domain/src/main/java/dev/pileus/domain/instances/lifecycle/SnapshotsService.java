@@ -14,11 +14,11 @@ import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers;
+import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.InstanceNames;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.PowerState;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
@@ -32,7 +32,6 @@ import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
-import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
@@ -180,11 +179,11 @@ public final class SnapshotsService {
             return name;
         });
         var volume = volumes.whole(instance);
-        if (volume.has(PoolFeature.COPY_ON_WRITE)
-                || containers.power(instance.handle()) != PowerState.RUNNING) {
+        if (volume.has(PoolFeature.COPY_ON_WRITE)) {
             volume.snapshot(name);
         } else {
-            snapshotFrozen(instance, volume, name);
+            new InstanceFreezer(containers, instance, volume)
+                    .whileFrozen(() -> volume.snapshot(name));
         }
         var now = time.instant();
         var usual = instance.setting("snapshots.expiry");
@@ -197,22 +196,6 @@ public final class SnapshotsService {
                     instance.id(), name, Instances.latest(reader, instance).own(), now, end);
         });
         publish("instance-snapshot-created", instance, name);
-    }
-
-    /// Takes a snapshot with the instance frozen, so that the copied files are consistent. A
-    /// temporary marker volume tells [InstanceRecovery] to resume the instance if the daemon dies
-    /// meanwhile.
-    private void snapshotFrozen(StoredInstance instance, PoolVolume volume, String name)
-            throws InterruptedException {
-        var marker = volume.temporary(Purpose.SNAPSHOT, instance.id());
-        marker.create(VolumeSettings.DEFAULT);
-        containers.freeze(instance.handle());
-        try {
-            volume.snapshot(name);
-        } finally {
-            containers.unfreeze(instance.handle());
-            marker.delete();
-        }
     }
 
     /// Changes a snapshot's expiry date.

@@ -11,6 +11,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.ImageTemplates;
+import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -26,6 +27,7 @@ import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.StaleMount;
 import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.transfer.Freezer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -268,6 +270,11 @@ public final class InstanceRunner {
         }
         containers.freeze(instance.handle());
         events.publish(instance.event("instance-paused"));
+    }
+
+    /// Returns the freezer for copies of the instance's files.
+    public Freezer freezer(StoredInstance instance) {
+        return new InstanceFreezer(containers, instance, volumes.of(instance));
     }
 
     /// Resumes a frozen instance.

@@ -1,5 +1,6 @@
 package dev.pileus.server.http.routes;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.NewInstance;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.copies.ReceiveRequest;
@@ -17,6 +18,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /// `POST /1.0/instances`: the member that receives the request places the instance, and the chosen
 /// member creates it.
@@ -27,6 +29,7 @@ public final class InstanceCreationRoutes implements Routes {
 
     private static final String DESTINATION = "destination";
 
+    private static final String INCONSISTENT = "allow-inconsistent";
     private static final int REFUSED = 400;
 
     private final CreationService creation;
@@ -61,6 +64,17 @@ public final class InstanceCreationRoutes implements Routes {
                 .post(REFRESH, Access.MEMBER, this::refresh);
     }
 
+    /// The part of a creation request that [NewInstance] lacks.
+    private record Creation(@Nullable Source source) {
+
+        private record Source(boolean allowInconsistent) {}
+    }
+
+    private static boolean allowsInconsistent(Request request) {
+        var source = request.document(Creation.class).source();
+        return source != null && source.allowInconsistent();
+    }
+
     private ApiResponse create(Request request) {
         if (BackupUploads.isUpload(request)) {
             return backups.instance(request);
@@ -81,7 +95,9 @@ public final class InstanceCreationRoutes implements Routes {
         if (existing.isPresent()) {
             return refresh(request, existing.get(), wanted);
         }
-        var placed = creation.place(request.project(), wanted, request.target());
+        var placed =
+                creation.place(request.project(), wanted, request.target())
+                        .allowingInconsistent(allowsInconsistent(request));
         if (instances.isHere(placed.instance())) {
             return ApiResponse.accepted(creation.build(placed, wanted, delivery));
         }
@@ -90,19 +106,26 @@ public final class InstanceCreationRoutes implements Routes {
 
     private ApiResponse refresh(Request request, StoredInstance instance, NewInstance wanted) {
         if (instances.isHere(instance)) {
-            return ApiResponse.accepted(refresh.refreshing(instance, wanted.source()));
+            return ApiResponse.accepted(
+                    refresh.refreshing(instance, wanted.source(), allowsInconsistent(request)));
         }
         var path =
-                REFRESH.replace("{name}", instance.name())
-                        + "?project="
-                        + encoded(instance.project());
+                "%s?project=%s&%s=%s"
+                        .formatted(
+                                REFRESH.replace("{name}", instance.name()),
+                                encoded(instance.project()),
+                                INCONSISTENT,
+                                allowsInconsistent(request));
         return forwarder.commission(request, instance.location(), path, wanted);
     }
 
     private ApiResponse refresh(Request request) {
         var instance = instances.find(request.project(), request.parameter("name"));
         return ApiResponse.accepted(
-                refresh.refreshing(instance, request.document(NewInstance.class).source()));
+                refresh.refreshing(
+                        instance,
+                        request.document(NewInstance.class).source(),
+                        Flags.isOn(request.query(INCONSISTENT))));
     }
 
     /// Asks the chosen member to create the instance, and deletes the database record if that
@@ -122,12 +145,14 @@ public final class InstanceCreationRoutes implements Routes {
     }
 
     private static String path(PlacedInstance placed) {
-        return "%s?project=%s&%s=%s"
+        return "%s?project=%s&%s=%s&%s=%s"
                 .formatted(
                         BUILD.replace("{name}", placed.instance().name()),
                         encoded(placed.instance().project()),
                         DESTINATION,
-                        encoded(placed.destination()));
+                        encoded(placed.destination()),
+                        INCONSISTENT,
+                        placed.allowInconsistent());
     }
 
     private static String encoded(String text) {
@@ -136,7 +161,11 @@ public final class InstanceCreationRoutes implements Routes {
 
     private ApiResponse build(Request request) {
         var instance = instances.find(request.project(), request.parameter("name"));
-        var placed = new PlacedInstance(instance, request.query(DESTINATION));
+        var placed =
+                new PlacedInstance(
+                        instance,
+                        request.query(DESTINATION),
+                        Flags.isOn(request.query(INCONSISTENT)));
         return ApiResponse.accepted(
                 creation.build(placed, request.document(NewInstance.class), delivery));
     }
