@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -132,6 +133,14 @@ public final class BackupCalls {
         return new Transfer(
                         calls.withMinimumTimeout(SILENCE), request(source, "GET", name, "export"))
                 .read(reader);
+    }
+
+    /// Lists the names in a folder of an instance with one request, to learn what an export would
+    /// leave out. Not API.
+    public List<String> fileNames(String project, String instance, String folder) {
+        var request = ApiRequest.of("GET", "instances", instance, "files");
+        return calls.send(request.query("project", project).query("path", folder))
+                .listOf(String.class);
     }
 
     /// Deletes a backup that the server stores. Not API.

@@ -78,6 +78,23 @@ public record InternalCapabilities(Server server) {
         return server.has("ovn_nic_acceleration_parent") ? "15d" : "";
     }
 
+    /// Returns whether the export of a custom volume may lack the files at its top that are named
+    /// `backup.yaml*`, as in LXD 5.21.7 and 6.9. The extension is somewhat older than the fault.
+    public boolean exportSkipsVolumeFiles() {
+        return server.has("backup_metadata_version");
+    }
+
+    /// Returns whether this is an LXD that refuses a key which later ones write into snapshots.
+    public boolean lacksVolatileKey(String key) {
+        return server.product() == Product.LXD
+                && switch (key) {
+                    case "volatile.uuid.generation" -> !server.has("instance_generation_id");
+                    case "volatile.attached_volumes" ->
+                            !server.has("instance_snapshots_multi_volume");
+                    default -> false;
+                };
+    }
+
     /// Returns whether a refresh replaces the copy's configuration before its files.
     public boolean updatesOnRefresh() {
         return server.has("instance_refresh_config");

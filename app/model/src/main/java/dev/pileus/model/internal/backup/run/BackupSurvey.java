@@ -15,6 +15,7 @@ import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -96,6 +97,9 @@ record BackupSurvey(
                 .unusedSharedVolumes()
                 .forEach(one -> reads.omit(Reason.SHARED_VOLUME, one.label(), ""));
         omitHostDisks(inventory, reads);
+        if (new InternalCapabilities(server).exportSkipsVolumeFiles()) {
+            new SkippedFiles(api, reads).omit(candidates, inventory);
+        }
         if (Capabilities.of(server).hasBuckets() && scope.names().isEmpty()) {
             omitBuckets(api, inventory, reads);
         }

@@ -183,7 +183,7 @@ record ScopeContents(
                 .toList();
     }
 
-    record Attachment(Instance user, boolean dependent, boolean readOnly) {}
+    record Attachment(Instance user, boolean dependent, boolean readOnly, String path) {}
 
     /// Returns the users of each volume, by its label. An instance uses the volume on its own
     /// member; without one there, it may mean any of that name.
@@ -221,7 +221,8 @@ record ScopeContents(
                         new Attachment(
                                 user,
                                 Flags.isOn(disk.getOrDefault("dependent", "")),
-                                Flags.isOn(disk.getOrDefault("readonly", "")));
+                                Flags.isOn(disk.getOrDefault("readonly", "")),
+                                disk.getOrDefault("path", ""));
                 for (var volume : local.isEmpty() ? named : local) {
                     found.computeIfAbsent(volume.label(), _ -> new ArrayList<>()).add(attachment);
                 }

@@ -33,6 +33,8 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         MOVED(true),
         SETTINGS_HIDDEN(false),
         THINNED(true),
+        SKIPPED(true),
+        UNLISTED(false),
         APPEARED(false),
         DELETED(false),
         SHARED_VOLUME(false),

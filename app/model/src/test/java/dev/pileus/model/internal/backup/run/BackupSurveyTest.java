@@ -154,6 +154,43 @@ class BackupSurveyTest {
         assertThat(resources("blue")).containsExactly("a", "http", "peer");
     }
 
+    @Test
+    void aVolumeWithFilesThatLxdDoesNotExportIsIncomplete() {
+        settings(Map.of("core.https_address", ":8443"), "backup_metadata_version");
+        lxd.answer(
+                "/1.0/storage-pools/local/volumes/custom",
+                List.of(Map.of("name", "data", "type", "custom", "content_type", "filesystem")));
+        assertThat(reasons("default")).containsExactly(Reason.UNLISTED);
+
+        var root = Map.of("type", "disk", "pool", "local", "path", "/");
+        var data = Map.of("type", "disk", "pool", "local", "source", "data", "path", "/data");
+        lxd.answer(
+                "/1.0/instances",
+                List.of(
+                        Map.of(
+                                "name",
+                                "web",
+                                "project",
+                                "default",
+                                "status",
+                                "Running",
+                                "status_code",
+                                103,
+                                "expanded_devices",
+                                Map.of("root", root, "data", data))));
+        lxd.answer("/1.0/instances/web/files", List.of("other", "old-backup.yaml"));
+        assertThat(reasons("default")).isEmpty();
+
+        lxd.answer("/1.0/instances/web/files", List.of("other", "backup.yaml.old"));
+        assertThat(survey("default").omissions())
+                .containsExactly(
+                        new BackupOmission(Reason.SKIPPED, "default/local/data", "backup.yaml.old"))
+                .allMatch(one -> one.reason().isFault());
+
+        lxd.fail("/1.0/instances/web/files", 403, "Forbidden");
+        assertThat(reasons("default")).containsExactly(Reason.UNLISTED);
+    }
+
     private List<String> resources(String... projects) {
         try (var client = lxd.client()) {
             return new DefinitionReader(client, survey(projects), new SurveyReads())
