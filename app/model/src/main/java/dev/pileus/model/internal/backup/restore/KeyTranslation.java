@@ -29,6 +29,9 @@ public record KeyTranslation(
 
     private static final String INSTANCE = "instance";
 
+    /// Links a snapshot to those that LXD 6 has taken of the attached volumes with it.
+    private static final String VOLUME_SNAPSHOTS = "volatile.attached_volumes";
+
     /// Matches keys that servers accept although their metadata may lack them.
     private static final Pattern UNLISTED =
             Pattern.compile("(user|image|environment|volume|limits\\.kernel)\\..+");
@@ -116,7 +119,10 @@ public record KeyTranslation(
             return Optional.of(key);
         }
         if (key.startsWith("volatile.")) {
-            return Optional.of(key).filter(PORTABLE.asMatchPredicate());
+            boolean links =
+                    key.equals(VOLUME_SNAPSHOTS)
+                            && known.getOrDefault(entity, Set.of()).contains(key);
+            return Optional.of(key).filter(_ -> links || PORTABLE.matcher(key).matches());
         }
         var name =
                 key.replaceFirst("^security\\.(devlxd|guestapi)", "security." + guestApi)

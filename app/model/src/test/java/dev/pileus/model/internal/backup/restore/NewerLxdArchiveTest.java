@@ -99,6 +99,17 @@ class NewerLxdArchiveTest {
         assertThat(directory.resolve("web.tar.gz")).hasBinaryContent(sent);
     }
 
+    @Test
+    void keepsTheLinkToTheSnapshotsOfVolumesWhereTheTargetKnowsIt() {
+        var link = Map.of("volatile.attached_volumes", "{}");
+        var toLxd =
+                new KeyTranslation(
+                        Map.of("instance", link.keySet()), "devlxd", FirmwareKeys.BOOT_MODE);
+
+        assertThat(toLxd.apply("instance", link)).isEqualTo(link);
+        assertThat(TO_INCUS.apply("instance", link)).isEmpty();
+    }
+
     private byte[] upload(String index, KeyTranslation keys) throws Exception {
         var folder = Files.createDirectories(directory.resolve("backup"));
         Files.writeString(folder.resolve("index.yaml"), index);
