@@ -20,4 +20,13 @@ record ProjectRules(Map<String, String> config) {
     boolean blocksExports() {
         return blocksPull() && !"allow".equals(config.get("restricted.backups"));
     }
+
+    /// Returns whether LXD removes the volatile keys from the request for a copy. It does so in a
+    /// project that only has limits, too.
+    ///
+    /// @param lowLevel the key that allows them for the type of the instance
+    boolean dropsVolatileKeys(String lowLevel) {
+        return (blocksPull() || config.keySet().stream().anyMatch(key -> key.startsWith("limits.")))
+                && !"allow".equals(config.get(lowLevel));
+    }
 }

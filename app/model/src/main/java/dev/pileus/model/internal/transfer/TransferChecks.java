@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.plan.Doubt;
@@ -133,7 +134,7 @@ final class TransferChecks {
                                 "transfer.volume.shared",
                                 volume.title(),
                                 String.join(", ", others)));
-            } else if (survey.deletes()) {
+            } else if (survey.deletedVolumes().contains(volume)) {
 
                 cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
                 losses.add(Phrase.of("transfer.volume.consent", volume.title()));
@@ -180,6 +181,14 @@ final class TransferChecks {
                         || !List.of("", copy.location()).contains(wanted.member()),
                 "transfer.refresh.place",
                 title);
+        var lowLevel =
+                "restricted.%s.lowlevel"
+                        .formatted(instance.isVirtualMachine() ? "virtual-machines" : "containers");
+        refuseIf(
+                new InternalCapabilities(target.image().server()).updatesOnRefresh()
+                        && survey.targetRules().dropsVolatileKeys(lowLevel),
+                "transfer.refresh.limits",
+                lowLevel);
         cautions.add(Remark.caution("transfer.refresh.overwrites", title));
         warnOfAny(earlier.snapshotsMissingIn(survey.original()), "transfer.refresh.snapshots");
         if (CopyMarker.wasStarted(instance, copy)) {

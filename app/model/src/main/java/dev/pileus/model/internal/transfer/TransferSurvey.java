@@ -137,8 +137,11 @@ public record TransferSurvey(
     /// Returns the snapshots whose settings the target would refuse. Servers send them to each
     /// other as they are, so only an archive can translate them.
     List<String> foreignSnapshots() {
+        var older = new InternalCapabilities(target.image().server());
         return original.snapshots().stream()
-                .filter(one -> !translation.keys().keeps(one.config()))
+                .filter(one ->
+                        !translation.keys().keeps(one.config())
+                                || one.config().keySet().stream().anyMatch(older::lacksVolatileKey))
                 .map(InstanceSnapshot::name)
                 .toList();
     }
@@ -195,10 +198,11 @@ public record TransferSurvey(
                 .toList();
     }
 
-    /// Returns the volumes that only the original uses.
+    /// Returns the volumes that only the original uses, and whose exports hold all their files.
     List<VolumeReading> deletedVolumes() {
         return source.volumes().stream()
                 .filter(one -> deletes() && one.otherUsers(instance()).isEmpty())
+                .filter(one -> !one.mayLoseFiles(source.server()))
                 .toList();
     }
 

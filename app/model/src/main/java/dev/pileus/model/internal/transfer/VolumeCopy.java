@@ -47,6 +47,9 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
         if (Exportable.of(original).isIso() && !source.capabilities().exportsIsoVolumes()) {
             found.add(Remark.danger("transfer.volume.iso", original.title()));
         }
+        if (original.mayLoseFiles(source.server())) {
+            found.add(Remark.caution("transfer.volume.skipped", original.title()));
+        }
         return found;
     }
 

@@ -2,11 +2,13 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
+import dev.pileus.api.Server;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
@@ -85,6 +87,12 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
         return Reads.attempt(() -> calls.list(path, volume.project(), JsonNode.class))
                 .map(all ->
                         all.stream().map(one -> one.path("name").asString("")).sorted().toList());
+    }
+
+    /// Returns whether an export may lack files, which no comparison of exports would notice.
+    boolean mayLoseFiles(Server server) {
+        return volume.contentType().equals(StorageVolume.FILESYSTEM)
+                && new InternalCapabilities(server).exportSkipsVolumeFiles();
     }
 
     Entity.Volume entity() {

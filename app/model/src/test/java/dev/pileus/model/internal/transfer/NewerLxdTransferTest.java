@@ -9,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.FirmwareKeys;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,66 @@ class NewerLxdTransferTest {
                 .contains("keys of these snapshots: s1.");
     }
 
+    @Test
+    void anOlderLxdRefusesTheNewerVolatileKeysOfSnapshots() {
+        var key = "volatile.uuid.generation";
+        var target = Scene.of(Software.LXD_5_0, "m1");
+
+        assertThat(withSnapshot(Kind.COPY, key, target).foreignSnapshots()).containsExactly("s1");
+        assertThat(
+                        withSnapshot(Kind.COPY, key, target.extension("instance_generation_id"))
+                                .foreignSnapshots())
+                .isEmpty();
+    }
+
+    @Test
+    void refusesARefreshWhoseKeysAProjectWithLimitsWouldDrop() {
+        var key = "restricted.containers.lowlevel";
+        var limits = Map.of("limits.instances", "5");
+
+        assertThat(refreshObstacles(limits, "instance_refresh_config")).contains(key + "=allow");
+        assertThat(refreshObstacles(limits)).doesNotContain(key);
+        assertThat(
+                        refreshObstacles(
+                                Map.of("limits.instances", "5", key, "allow"),
+                                "instance_refresh_config"))
+                .doesNotContain(key);
+    }
+
+    @Test
+    void aMoveKeepsAVolumeWhoseExportMayLackFiles() {
+        var fields = Map.of("name", "data", "project", "default", "content_type", "filesystem");
+        var volume =
+                new VolumeReading(
+                        "local",
+                        Json.mapper().convertValue(fields, StorageVolume.class),
+                        List.of());
+        var image = cluster().extension("backup_metadata_version").image();
+        var source =
+                new TransferSource(
+                        "a",
+                        image.server(),
+                        new ProjectRules(Map.of()),
+                        "btrfs",
+                        0,
+                        List.of(volume),
+                        Map.of());
+        var survey = survey(Kind.MOVE, WEB, cluster(), source);
+
+        assertThat(survey.deletes()).isTrue();
+        assertThat(survey.deletedVolumes()).isEmpty();
+        assertThat(text(new TransferChecks(survey, image).plan().cautions()))
+                .contains("backup.yaml*", "kept here too");
+    }
+
+    private static String refreshObstacles(Map<String, String> project, String... extensions) {
+        return obstacles(
+                survey(
+                        Kind.REFRESH,
+                        WEB,
+                        withCopy().extension(extensions).project("default", project)));
+    }
+
     private static Scene withCopy() {
         return cluster()
                 .add(
@@ -54,9 +116,13 @@ class NewerLxdTransferTest {
     }
 
     private static TransferSurvey withSnapshot(Kind kind, String key) {
+        return withSnapshot(kind, key, cluster());
+    }
+
+    private static TransferSurvey withSnapshot(Kind kind, String key, Scene target) {
         var fields = Map.of("name", "s1", "config", Map.of(key, "0"));
         var snapshot = Json.mapper().convertValue(fields, InstanceSnapshot.class);
-        var plain = survey(kind, WEB, cluster());
+        var plain = survey(kind, WEB, target);
         return new TransferSurvey(
                 plain.source(),
                 new InstanceReading(plain.instance(), List.of(snapshot), List.of()),
