@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,8 @@ class ClusterMoveIT {
     @Test
     @RealLxd
     void keepsTheOriginalWhoseAclsLxdDoesNotExport() throws Exception {
-        try (var a = LxdCluster.start(ONE);
+        var shifting = ONE.environment(Map.of("LXD_IDMAPPED_MOUNTS_DISABLE", "true"));
+        try (var a = LxdCluster.start(shifting);
                 var b = LxdCluster.start(ONE)) {
             prepare(a, b);
             assertThat(move(1)).contains("LXD leaves the ACLs out", "b:web has taken over");

@@ -105,16 +105,23 @@ class RestoreDrillIT {
     @RealIncus
     void bringsAnLxdClusterToIncus() {
         Map<String, JsonNode> before;
+        String odd;
         try (var cluster = LxdCluster.start()) {
+            // A key that Incus lacks.
+            odd =
+                    cluster.hasExtension("container_syscall_intercept_finit_module")
+                            ? "linux.kernel_modules.load=boot"
+                            : "limits.network.priority=3";
             var old = populate(cluster, "m1");
             before = old.settings(COMPARED);
             old.client(
                     """
-                    init busybox odd --target m2 -c security.devlxd=false -c limits.network.priority=3
+                    init busybox odd --target m2 -c security.devlxd=false -c ODD
                     snapshot odd before
                     profile create odd
-                    profile set odd security.devlxd=false limits.network.priority=3
-                    """);
+                    profile set odd security.devlxd=false ODD
+                    """
+                            .replace("ODD", odd));
             old.backUp("");
         }
         try (var cluster = IncusCluster.start(ClusterOptions.size(2))) {
@@ -129,14 +136,15 @@ class RestoreDrillIT {
                                     + " --token "
                                     + cluster.issueTrustToken("drill"));
 
+            var key = odd.replaceFirst("=.*", "");
             assertThat(output)
                     .contains(
-                            "odd will lose keys that the target does not know: limits.network.priority.");
+                            "odd will lose keys that the target does not know: %s.".formatted(key));
             for (var path :
                     List.of("instances/odd", "instances/odd/snapshots/before", "profiles/odd")) {
                 assertThat(site.query(path).path("config").toString())
                         .contains("\"security.guestapi\":\"false\"")
-                        .doesNotContain("devlxd", "network.priority");
+                        .doesNotContain("devlxd", key);
             }
             // Incus gives every new project this feature, which LXD 5.0 lacks.
             Objects.requireNonNull(before.get("projects/shop"))

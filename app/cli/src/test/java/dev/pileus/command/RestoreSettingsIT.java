@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -84,20 +85,23 @@ class RestoreSettingsIT {
     @RealLxd
     @RealPileus
     void bringsTheSettingsOfLxdToOurEngine() throws IOException {
+        var unknown = new ArrayList<>(List.of("core.bgp_asn"));
         var before =
                 backUp(
                         LxdCluster::start,
                         site -> {
-                            site.client(
-                                    "config set core.trust_password="
-                                            + SECRET
-                                            + " candid.expiry=60");
-                            site.client("config set maas.machine=old --target m1");
+                            site.client("config set core.bgp_asn=65000");
+                            site.client("config set core.bgp_routerid=192.0.2.1 --target m1");
+                            if (site.cluster() instanceof LxdCluster lxd
+                                    && lxd.hasTrustPassword()) {
+                                site.client("config set core.trust_password=" + SECRET);
+                                unknown.add("core.trust_password");
+                            }
                             backsUpAsATenant(site, "--name=limited");
                         });
         try (var cluster = PileusCluster.start(ClusterOptions.of("n1"))) {
             var site = new RestoreSite(cluster, "n1", directory);
-            assertThat(restore(site, before)).contains("candid.expiry, core.trust_password");
+            assertThat(restore(site, before)).contains(unknown);
 
             assertThat(config(site).has("core.trust_password")).isFalse();
             backsUpAsATenant(site, "limited");

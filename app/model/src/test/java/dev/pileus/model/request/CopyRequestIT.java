@@ -155,7 +155,7 @@ class CopyRequestIT {
                 new LocalImages(image.definitions(), "default").named("after").isPresent());
         var after = InstanceSource.image("after");
         var plan = plan(console, new CopyRequest.Rebuild(OLD, after, List.of()));
-        if (cluster instanceof LxdCluster) {
+        if (!cluster.hasExtension("instances_rebuild")) {
             assertThat(failure(console, plan)).contains("instances_rebuild");
             return;
         }
