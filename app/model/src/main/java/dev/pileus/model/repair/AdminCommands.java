@@ -146,6 +146,11 @@ public record AdminCommands(
         return tool("waitready --timeout 2");
     }
 
+    /// Returns the command that runs a statement on the cluster's database.
+    String sql(String statement) {
+        return tool("sql global " + ShellWords.quotedIfNeeded(statement));
+    }
+
     private String cluster(String words) {
         return tool("cluster " + words);
     }

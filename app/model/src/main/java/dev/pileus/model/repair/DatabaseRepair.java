@@ -174,7 +174,7 @@ public record DatabaseRepair(
     }
 
     private Optional<Phrase> markLost(ServerApi server) {
-        return LeftOutMarks.write(server, diagnosis.othersWithCopy(false), name());
+        return LeftOutMarks.write(server, diagnosis.othersWithCopy(false), survivor());
     }
 
     private Step check() {

@@ -1,6 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.api.Product;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.state.OwnWork;
@@ -21,11 +22,13 @@ final class LeftOutMarks {
     /// Sets [OwnWork#LEFT_OUT] on each member; blocks.
     ///
     /// @return a warning if some could not be marked
-    static Optional<Phrase> write(ServerApi server, List<String> lost, String survivor) {
+    static Optional<Phrase> write(ServerApi server, List<String> lost, Inspection survivor) {
         var unmarked = new ArrayList<String>();
         for (var member : lost) {
             try {
-                server.members().change(member, old -> marked(old, survivor));
+                if (!isMarkedBySql(member, survivor)) {
+                    server.members().change(member, old -> marked(old, survivor.member()));
+                }
             } catch (ClientException failed) {
                 LOG.warn("{} was not marked as left out: {}", member, failed.getMessage());
                 unmarked.add(member);
@@ -34,6 +37,20 @@ final class LeftOutMarks {
         return unmarked.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Phrase.of("ownwork.leftOut.unmarked", String.join(", ", unmarked)));
+    }
+
+    /// Writes the mark into LXD's database, since LXD 5.21 and 6 forward the change of a member to
+    /// that member.
+    private static boolean isMarkedBySql(String member, Inspection survivor) {
+        var statement =
+                ("INSERT OR REPLACE INTO nodes_config (node_id, key, value)"
+                                + " SELECT id, '%s', '%s' FROM nodes WHERE name = '%s'")
+                        .formatted(
+                                OwnWork.LEFT_OUT,
+                                survivor.member().replace("'", "''"),
+                                member.replace("'", "''"));
+        return survivor.commands().product() == Product.LXD
+                && RepairSteps.succeeds(survivor, survivor.commands().sql(statement));
     }
 
     private static MemberUpdate marked(MemberUpdate old, String survivor) {

@@ -159,6 +159,21 @@ class DatabaseRepairTest {
                         "m1, m2, m4, m5 could not be marked");
     }
 
+    /// LXD 5.21 and 6 cannot change a member that is down.
+    @Test
+    void marksTheLostMembersOfLxdInItsDatabase() throws Exception {
+        var host = host();
+
+        var outcome = run(plan(host, Product.LXD, "m3", "m3"), UP_TO_START + 1);
+
+        assertThat(said(outcome)).contains("works again").doesNotContain("could not be marked");
+        assertThat(host.read("calls").lines().filter(call -> call.startsWith("sql global")))
+                .hasSize(4)
+                .first()
+                .asString()
+                .endsWith("'user.pileus.left_out', 'm3' FROM nodes WHERE name = 'm1'");
+    }
+
     @Test
     void saysThatTheDaemonStaysStopped() {
         var host = host().write("fail-start", "");
