@@ -70,7 +70,7 @@ public record AddressChange(
         var addresses = List.copyOf(wanted.addresses().values());
         return List.of(
                 check(),
-                onEach("stop", commands.stop()),
+                stop(),
                 backUp(),
                 edit(),
                 start(),
@@ -104,20 +104,26 @@ public record AddressChange(
         return RepairSteps.step(names(), "reach", "", new Check(members(), commands, copy));
     }
 
+    private Step stop() {
+        var stop = commands.stop();
+        var log = Optional.of(commands).filter(own -> own.product() == Product.LXD);
+        return RepairSteps.step(names(), "stop", onAll(stop), new OnEach(members(), stop, log));
+    }
+
     private Step backUp() {
         return onEach("backUp", commands.backUp(copy));
     }
 
     private Step edit() {
         var list = wanted.members();
-        if (commands.product() != Product.LXD) {
-            return onEach("edit", commands.edit(list));
-        }
-        return RepairSteps.step(
-                names(),
-                "editLxd",
-                ManualCommands.lxdScript(commands, list),
-                new LxdReconfiguration(members(), commands, list, copy));
+        var task = new Reconfiguration(members(), commands, list, copy);
+        return switch (commands.product()) {
+            case PILEUS -> onEach("edit", commands.edit(list));
+            case INCUS, UNKNOWN -> RepairSteps.step(names(), "edit", onAll(commands.edit(list)), task);
+            case LXD ->
+                    RepairSteps.step(
+                            names(), "editLxd", ManualCommands.lxdScript(commands, list), task);
+        };
     }
 
     private Step start() {
@@ -125,11 +131,11 @@ public record AddressChange(
     }
 
     private Step onEach(String action, String command) {
-        return RepairSteps.step(
-                names(),
-                action,
-                "# %s\n%s".formatted(names(), command),
-                new OnEach(members(), command));
+        return RepairSteps.step(names(), action, onAll(command), new OnEach(members(), command, Optional.empty()));
+    }
+
+    private String onAll(String command) {
+        return "# %s\n%s".formatted(names(), command);
     }
 
     private List<MovingMember> members() {
@@ -148,10 +154,20 @@ public record AddressChange(
         return members().stream().map(MovingMember::name).collect(Collectors.joining(", "));
     }
 
-    private record OnEach(List<MovingMember> members, String command) implements Task {
+    /// Runs a command on all members.
+    ///
+    /// @param closedLog locates the Raft log, if the command has to leave it closed
+    private record OnEach(
+            List<MovingMember> members, String command, Optional<AdminCommands> closedLog)
+            implements Task {
         @Override
         public void run(ServerApi server) {
-            MovingMember.onEach(members, member -> member.run(command));
+            MovingMember.onEach(
+                    members,
+                    member -> {
+                        member.run(command);
+                        closedLog.ifPresent(own -> Reconfiguration.requireClosedLog(member, own));
+                    });
         }
     }
 
@@ -174,8 +190,8 @@ public record AddressChange(
                         Phrase.of("repair.move.otherMember", own.iterator().next().toString()));
             }
             if (commands.product() == Product.LXD
-                    && LxdReconfiguration.isPending(
-                            member.run(LxdReconfiguration.pendingEdit(commands, copy)))) {
+                    && Reconfiguration.isPending(
+                            member.run(Reconfiguration.pendingEdit(commands, copy)))) {
                 throw member.failure(Phrase.of("repair.move.pending"));
             }
         }

@@ -101,7 +101,7 @@ public record ManualCommands(AdminCommands commands, String copy) {
                 steps);
     }
 
-    /// Returns the commands of [LxdReconfiguration] as a plan shows them.
+    /// Returns the commands of [Reconfiguration] as a plan shows them.
     static String lxdScript(AdminCommands commands, String list) {
         return """
         # only on the database member with the highest segment ID in: %s
@@ -120,11 +120,11 @@ public record ManualCommands(AdminCommands commands, String copy) {
     }
 
     private static String copyArchive(AdminCommands commands) {
-        return "scp %1$s root@MEMBER:%1$s".formatted(commands.file(LxdReconfiguration.ARCHIVE));
+        return "scp %1$s root@MEMBER:%1$s".formatted(commands.file(Reconfiguration.ARCHIVE));
     }
 
     private static String deleteArchive(AdminCommands commands) {
-        return "rm -f " + commands.file(LxdReconfiguration.ARCHIVE);
+        return "rm -f " + commands.file(Reconfiguration.ARCHIVE);
     }
 
     private static Instruction instruction(String word, String... commands) {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -116,11 +117,26 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                         one.address().equals(addresses.getOrDefault(one.label(), one.address())))) {
             return list;
         }
+        return with("address", one -> addresses.getOrDefault(one.label(), one.address()));
+    }
+
+    /// Returns the YAML member list with the roles that another copy gives to the same members.
+    String withRolesOf(RaftMembers other) {
+        return with(
+                "role",
+                one ->
+                        other.holders.stream()
+                                .filter(same -> same.label().equals(one.label()))
+                                .findFirst()
+                                .orElse(one)
+                                .role());
+    }
+
+    private String with(String field, Function<Holder, String> value) {
         var members = new ArrayList<Map<String, Object>>();
         for (var row : YamlReader.read(list).get("members").items()) {
-            var holder = holder(row);
             var member = new LinkedHashMap<String, Object>(row.entries());
-            member.put("address", addresses.getOrDefault(holder.label(), holder.address()));
+            member.put(field, value.apply(holder(row)));
             members.add(member);
         }
         return YamlWriter.write(Map.of("members", members));

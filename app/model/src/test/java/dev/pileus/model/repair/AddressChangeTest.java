@@ -64,10 +64,46 @@ class AddressChangeTest {
     }
 
     @Test
-    void newLxdDoesNotStartAfterAnEditOnEachMember() {
-        var outcome = run(plan(Product.INCUS), UP_TO_START);
+    void saysThatAMemberHasNotStarted() {
+        hosts.get(2).write("fail-start", "");
 
-        assertThat(said(outcome)).contains("may still be stopped", "cannot load the archive");
+        assertThat(said(run(plan(Product.LXD), UP_TO_START)))
+                .contains("may still be stopped", "m3: ", "disk is full");
+    }
+
+    /// m1 has handed its role to m3 while it stopped, and has not stored that.
+    @ParameterizedTest
+    @CsvSource({"LXD, new", "LXD, old", "INCUS, old"})
+    void takesTheRolesThatTheMembersHadWhenTheyStopped(Product product, String age)
+            throws IOException {
+        hosts.forEach(host -> host.write(age, ""));
+        for (var host : hosts.subList(1, 3)) {
+            host.write("state/database/global/members", Evidence.list("spare voter voter"));
+        }
+
+        run(plan(product), UP_TO_START);
+
+        assertAllRunWithTheNewAddresses();
+        for (var host : hosts) {
+            assertThat(RaftMembers.parse(host.read("state/database/global/members")).holders())
+                    .map(Holder::role)
+                    .containsExactly("spare", "voter", "voter");
+        }
+        assertThat(hosts.getFirst().read("state/database/global/segment"))
+                .isEqualTo(age.equals("new") ? "11" : "9");
+    }
+
+    @Test
+    void replacesNoCopyWhileAKilledMemberHasUncountedEntries() throws IOException {
+        hosts.get(0).write("state/database/global/open-1", "\1\0\0\0\0\0\0\0entries");
+        hosts.get(1).write("state/database/global/open-1", "\0".repeat(64));
+
+        assertThat(said(run(plan(Product.LXD), UP_TO_START)))
+                .contains("This attempt changed no address", "m1: its daemon did not end in order")
+                .doesNotContain("m2: ");
+        for (var host : hosts) {
+            assertThat(edits(host)).isZero();
+        }
     }
 
     @Test

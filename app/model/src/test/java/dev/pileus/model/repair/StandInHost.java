@@ -26,8 +26,8 @@ import java.util.Map;
 /// A member's host in a folder, with a script in place of the daemon and its admin tool. Commands
 /// run in that folder, so the relative state directory is another one on each host.
 ///
-/// The script follows the source of LXD 5.21: an edit refuses a running daemon and a pending patch,
-/// and writes a patch and an archive; a start loads an archive, and fails if there is a patch too.
+/// The script acts as LXD 5.21 does: an edit refuses a running daemon, a pending patch and a spare
+/// that becomes a voter, and writes a patch and an archive; a start loads an archive, and fails if there is a patch too.
 /// With the file `old` it writes no archive, like Incus and LXD 5.0.
 record StandInHost(Path folder) implements CommandShell {
     static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
@@ -45,12 +45,19 @@ record StandInHost(Path folder) implements CommandShell {
               "cluster edit")
                 [ ! -e ../../running ] || fail "the daemon runs"
                 [ -e ../../old ] || [ ! -e patch.global.sql ] || fail "a patch exists"
-                cat > global/members
+                cat > typed
+                if [ -e patch.local.sql ]; then sed -i s/spare/stand-by/ global/members; rm patch.local.sql; fi
+                grep -o 'role:.*' global/members > roles
+                if grep -o 'role:.*' typed | paste roles - | grep -q 'spare.*voter'; then
+                  fail "a spare cannot become a voter"
+                fi
+                mv typed global/members
                 [ -e ../../old ] || tar -czf $archive -C global .
                 touch patch.global.sql;;
               "cluster recover-from-quorum-loss")
                 [ ! -e ../../running ] || fail "the daemon runs"
                 read answer; [ "$answer" = yes ] || fail aborted;;
+              "sql global "*) [ -e ../../running ];;
               waitready*) [ -e ../../running ];;
               stop) rm -f ../../running;;
               start)
