@@ -379,9 +379,11 @@ public final class Capabilities {
         return server.has("auth_tls_jwt") || server.apiExtensions().isEmpty();
     }
 
-    /// Returns whether the server may accept a trust password, as LXD up to 5 does.
+    /// Returns whether the server may accept a trust password, as LXD up to 5.21 does. No extension
+    /// marks its removal in 6.1, so the early releases of LXD 6 are included.
     public boolean mayTakeTrustPassword() {
-        return !appearsToBeIncus() && !server.has("explicit_trust_token");
+        boolean lxd521 = server.has("access_management") && !server.has("auth_bearer_devlxd");
+        return !appearsToBeIncus() && (lxd521 || !server.has("explicit_trust_token"));
     }
 
     /// Returns whether an import creates the instance on the member that the request names, instead

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConnectorIT {
     abstract static class Contract {
-        private final RealCluster cluster;
-        private final boolean passwords;
+        final RealCluster cluster;
+        final boolean passwords;
 
         @TempDir Path directory;
         Connector connector;
@@ -171,14 +171,19 @@ class ConnectorIT {
     @RealLxd
     class OnLxd extends Contract {
         OnLxd(LxdCluster cluster) {
-            super(cluster, true);
+            super(cluster, cluster.hasTrustPassword());
         }
 
         @Test
         void becomesTrustedByThePassword() {
             assertThat(connector.openWithPassword(pinned(), "me", "wrong"))
                     .isInstanceOf(Opening.SecretRefused.class);
-            opened(connector.openWithPassword(pinned(), "me", LxdCluster.TRUST_PASSWORD)).close();
+            var opening = connector.openWithPassword(pinned(), "me", LxdCluster.TRUST_PASSWORD);
+            if (passwords) {
+                opened(opening).close();
+            } else {
+                assertThat(opening).isInstanceOf(Opening.SecretRefused.class);
+            }
         }
     }
 }

@@ -12,6 +12,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CapabilitiesTest {
+    /// The extensions are those of LXD 5.0, 5.21 and 6, of Incus, and of our engine.
+    @ParameterizedTest
+    @CsvSource({
+        "event_hub, true",
+        "event_hub explicit_trust_token access_management, true",
+        "explicit_trust_token access_management auth_bearer_devlxd, false",
+        "event_hub auth_tls_jwt, false",
+        "explicit_trust_token, false"
+    })
+    void offersTheTrustPasswordUpToLxd521(String extensions, boolean offered) {
+        var answer = Map.of("api_extensions", List.of(extensions.split(" ")));
+        var server = Json.mapper().convertValue(answer, Server.class);
+
+        assertThat(Capabilities.of(server).mayTakeTrustPassword()).isEqualTo(offered);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "pileus, zfs lvm ceph dir btrfs, btrfs dir zfs lvm",

@@ -204,6 +204,10 @@ class ConnectWizardIT {
             window.awaitShown("#connect-fingerprint");
             window.next();
             window.awaitShown("#connect-trust");
+            if (!cluster.hasTrustPassword()) {
+                assertThat(window.shows("#connect-trust-password")).isFalse();
+                return;
+            }
             window.click("#connect-trust-password");
             window.type("#connect-trust-password-field", "wrong");
             window.next();
