@@ -52,8 +52,8 @@ final class JoinInputs {
         SANDBOX
     }
 
-    /// Creates the form values, prefilled with the default group and the cluster's member-specific
-    /// keys.
+    /// Creates the form values, with the default group ticked. The member-specific keys begin empty:
+    /// LXD 6 sends the answering member's values, whose disk may hold data on another host.
     ///
     /// @param failureDomain the initial value of the failure domain field
     JoinInputs(ClusterImage image, String failureDomain) {
@@ -65,7 +65,7 @@ final class JoinInputs {
                 });
         image.cluster()
                 .memberConfig()
-                .forEach(key -> config.put(key, new SimpleStringProperty(key.value())));
+                .forEach(key -> config.put(key, new SimpleStringProperty("")));
     }
 
     List<Observable> typed() {
