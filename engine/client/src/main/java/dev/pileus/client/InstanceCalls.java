@@ -8,6 +8,7 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.InstanceUpdate;
+import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// `/1.0/instances`: containers and virtual machines. The lists cover all projects and all members;
 /// those of an offline member are in them with status `Error`.
@@ -55,7 +58,18 @@ public final class InstanceCalls {
     /// Lists the URLs of the backups that the server stores of an instance.
     public List<String> listBackups(String project, String name) {
         var request = ApiRequest.of("GET", "instances", name, "backups").query("project", project);
-        return calls.send(request).listOf(String.class);
+        return Children.list(
+                () -> calls.send(request).listOf(String.class),
+                () ->
+                        embedded(project, name, "backups")
+                                .map(one -> one.path("name").asString())
+                                .map(one -> "/1.0/instances/%s/backups/%s".formatted(name, one))
+                                .toList());
+    }
+
+    private Stream<JsonNode> embedded(String project, String name, String field) {
+        var request = instance("GET", project, name).query("recursion", "1");
+        return calls.send(request).as(JsonNode.class).path(field).valueStream();
     }
 
     public Versioned<Instance> get(String project, String name) {
@@ -92,8 +106,13 @@ public final class InstanceCalls {
 
     /// Lists the snapshots of an instance, the newest last.
     public List<InstanceSnapshot> snapshots(String project, String name) {
-        return calls.send(snapshots("GET", project, name).query("recursion", "1"))
-                .listOf(InstanceSnapshot.class);
+        var request = snapshots("GET", project, name).query("recursion", "1");
+        return Children.list(
+                () -> calls.send(request).listOf(InstanceSnapshot.class),
+                () ->
+                        embedded(project, name, "snapshots")
+                                .map(one -> Json.mapper().treeToValue(one, InstanceSnapshot.class))
+                                .toList());
     }
 
     /// Creates a snapshot of an instance.

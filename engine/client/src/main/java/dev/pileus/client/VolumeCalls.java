@@ -10,6 +10,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -101,11 +102,26 @@ public final class VolumeCalls {
 
     /// Lists the names of a volume's snapshots, in the server's order.
     public List<String> snapshots(String pool, StorageVolume volume) {
-        return calls
-                .send(snapshots("GET", pool, volume).query("recursion", "1"))
-                .listOf(VolumeSnapshot.class)
+        var request = snapshots("GET", pool, volume).query("recursion", "1");
+        return Children.list(
+                        () ->
+                                calls.send(request).listOf(VolumeSnapshot.class).stream()
+                                        .map(VolumeSnapshot::name)
+                                        .toList(),
+                        () -> snapshotsInPool(pool, volume))
                 .stream()
-                .map(snapshot -> snapshot.name().replaceFirst("^.*/", ""))
+                .map(name -> name.replaceFirst("^.*/", ""))
+                .toList();
+    }
+
+    private List<String> snapshotsInPool(String pool, StorageVolume volume) {
+        var request = volumes("GET", volume.project(), pool).query("recursion", "1");
+        return calls.send(request).listOf(StorageVolume.class).stream()
+                .filter(one -> one.name().startsWith(volume.name() + "/"))
+                .filter(one ->
+                        volume.location().isEmpty() || volume.location().equals(one.location()))
+                .sorted(Comparator.comparing(StorageVolume::createdAt))
+                .map(StorageVolume::name)
                 .toList();
     }
 
