@@ -38,7 +38,8 @@ public sealed interface Failure {
     record UntrustedServer(X509Certificate presented, Optional<Fingerprint> expected)
             implements Failure {}
 
-    /// The server does not accept this client's certificate, password or token.
+    /// The server does not accept this client's certificate, password or token. LXD 5.21 and 6
+    /// answer as to a missing right instead, which is [Refused] with 403.
     record NotTrusted(String text) implements Failure {}
 
     /// The server returned an error response.

@@ -104,7 +104,7 @@ class EventStreamIT {
                     var _ = client.events(TYPES, recorder)) {
                 await().atMost(TIMEOUT).until(() -> !recorder.losses().isEmpty());
                 assertThat(recorder.losses().getFirst().failure())
-                        .isInstanceOf(Failure.NotTrusted.class);
+                        .hasSameClassAs(Peers.refusalOfAStranger(cluster));
                 assertThat(recorder.connections()).isEmpty();
             }
         }

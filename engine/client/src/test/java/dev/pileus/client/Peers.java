@@ -44,6 +44,13 @@ final class Peers {
         return Endpoint.parse(cluster.member(member).address().toString());
     }
 
+    /// Returns how a cluster refuses a stranger. Newer LXD uses its words for a missing right.
+    static Failure refusalOfAStranger(RealCluster cluster) {
+        return cluster.hasExtension("access_management")
+                ? new Failure.Refused(403, "Forbidden")
+                : new Failure.NotTrusted("not authorized");
+    }
+
     static ClientIdentity stranger() {
         return new ClientCertificates(InstantSource.system(), new SecureRandom()).create("test");
     }

@@ -71,7 +71,7 @@ class ServerCallsIT {
                                 e ->
                                         assertThat(e.failure())
                                                 .isEqualTo(
-                                                        new Failure.NotTrusted("not authorized")));
+                                                        Peers.refusalOfAStranger(cluster)));
             }
         }
 

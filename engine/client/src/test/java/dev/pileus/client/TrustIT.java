@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Certificate;
@@ -19,6 +20,7 @@ import dev.pileus.trust.ServerTrust;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -108,7 +110,7 @@ class TrustIT {
         void refusesGarbageForAToken() {
             try (var client = stranger("m1")) {
                 Failures.of(
-                        Failure.NotTrusted.class,
+                        Peers.refusalOfAStranger(cluster).getClass(),
                         () -> client.certificates().addWithToken("garbage"));
             }
         }
@@ -194,8 +196,11 @@ class TrustIT {
     @Nested
     @RealLxd
     class OnLxd extends Contract {
+        private final boolean hasPassword;
+
         OnLxd(LxdCluster cluster) {
             super(cluster);
+            hasPassword = cluster.hasTrustPassword();
         }
 
         @Test
@@ -205,8 +210,16 @@ class TrustIT {
 
         private void assertPasswordWorks() {
             try (var client = stranger("m2")) {
-                client.certificates().addWithPassword("by-password", LxdCluster.TRUST_PASSWORD);
-                assertThat(client.server().get().isTrusted()).isTrue();
+                ThrowingCallable add =
+                        () ->
+                                client.certificates()
+                                        .addWithPassword("by-password", LxdCluster.TRUST_PASSWORD);
+                if (hasPassword) {
+                    assertThatCode(add).doesNotThrowAnyException();
+                } else {
+                    assertThat(Failures.of(add).isRefusal(501)).isTrue();
+                }
+                assertThat(client.server().get().isTrusted()).isEqualTo(hasPassword);
             }
         }
 
@@ -214,7 +227,7 @@ class TrustIT {
         void refusesAWrongPassword() {
             try (var client = stranger("m1")) {
                 Failures.of(
-                        Failure.NotTrusted.class,
+                        Peers.refusalOfAStranger(cluster).getClass(),
                         () -> client.certificates().addWithPassword("x", "wrong"));
             }
         }

@@ -28,7 +28,8 @@ class LxdClusterIT {
     void evacuatesAndRestoresAMember(LxdCluster cluster) {
         cluster.launch("evac", "m2");
 
-        cluster.lxc("cluster", "evacuate", "m2", "--force");
+        var confirmed = cluster.hasExtension("clustering_evacuation_force") ? "--yes" : "--force";
+        cluster.lxc("cluster", "evacuate", "m2", confirmed);
         assertThat(cluster.lxc("list", "evac", "-f", "csv", "-c", "sL")).isEqualTo("RUNNING,m1");
 
         cluster.lxc("cluster", "restore", "m2", "--force");

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import mockwebserver3.Dispatcher;
@@ -28,8 +27,8 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
-/// Answers on the loopback address as the source of LXD 5.21 and 6.9 does, where they differ from
-/// the servers that the tests can run. It has the projects `default`, `blue` (with its own images,
+/// Answers on the loopback address as LXD 5.21.7 and 6.9 do, where they differ from the
+/// distribution's LXD. It has the projects `default`, `blue` (with its own images,
 /// profiles and volumes) and `green` (with nothing of its own), and one entity of each kind in each
 /// project that can own one.
 public final class LxdStandIn implements AutoCloseable {
@@ -153,7 +152,7 @@ public final class LxdStandIn implements AutoCloseable {
                                     collection,
                                     Objects.requireNonNullElse(
                                             url.queryParameter("project"), "default"));
-            default -> error(404, "not found");
+            default -> error(404, "Not Found");
         };
     }
 
@@ -163,12 +162,13 @@ public final class LxdStandIn implements AutoCloseable {
                         List.of(
                                 "event_hub",
                                 "access_management",
+                                "explicit_trust_token",
                                 "images_all_projects",
                                 "profiles_all_projects",
                                 "networks_all_projects",
                                 "storage_volumes_all_projects"));
         if (release == Release.LXD_6_9) {
-            names.addAll(List.of("operation_metadata_entity_url", "clustering_control_plane"));
+            names.addAll(List.of("auth_bearer_devlxd", "operation_metadata_entity_url", "clustering_control_plane"));
         }
         return names;
     }
@@ -177,9 +177,8 @@ public final class LxdStandIn implements AutoCloseable {
         return project.equals("blue") ? OF_BLUE : Map.of();
     }
 
-    /// LXD 6 filters the images for a restricted certificate, and refuses the other collections.
     private MockResponse ofAllProjects(String collection) {
-        if (restricted && !(release == Release.LXD_6_9 && collection.equals("images"))) {
+        if (restricted) {
             return error(403, "Certificate is restricted");
         }
         return sync(
@@ -187,8 +186,12 @@ public final class LxdStandIn implements AutoCloseable {
     }
 
     private MockResponse ofProject(String collection, String project) {
-        return allowed.contains(project)
-                ? sync(Stream.of(entity(collection, project)).toList())
+        if (allowed.contains(project)) {
+            return sync(List.of(entity(collection, project)));
+        }
+        // Lists the public images of another project, of which there are none.
+        return collection.equals("images")
+                ? sync(List.of())
                 : error(403, "Certificate is restricted");
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Reads from [LxdStandIn], since LXD 5.21 and 6 are not among the peers.
+/// Reads from [LxdStandIn], since CI has neither LXD 5.21 nor 6.
 @ParameterizedClass
 @EnumSource(Release.class)
 @Slow
