@@ -94,7 +94,8 @@ class EvidenceIT {
     @RealLxd
     void noticesThatAnEvacuatedMemberHangsAndComesBack(
             @OwnCluster({"m1", "m2", "m3"}) LxdCluster cluster) throws Exception {
-        cluster.client("cluster", "evacuate", "m3", "--force");
+        var confirmed = cluster.hasExtension("clustering_evacuation_force") ? "--yes" : "--force";
+        cluster.client("cluster", "evacuate", "m3", confirmed);
         try (var server = Peers.overSocket(cluster, "m1");
                 var live = watch(server)) {
             assertThat(live.awaitImage(image -> Quorum.of(image).survives() == 1, NOTICED))

@@ -329,13 +329,16 @@ class LiveClusterIT {
     @Nested
     @RealLxd
     class OnLxd extends Contract {
+        private final boolean tellsLoad;
+
         OnLxd(LxdCluster cluster) {
             super(cluster);
+            tellsLoad = cluster.hasExtension("cluster_member_state");
         }
 
         @Override
         boolean tellsLoad() {
-            return false;
+            return tellsLoad;
         }
     }
 }
