@@ -53,7 +53,8 @@ class ChildrenTest {
                         """);
         var volume =
                 Json.mapper()
-                        .readValue("{\"name\": \"data\", \"location\": \"m1\"}", StorageVolume.class);
+                        .readValue(
+                                "{\"name\": \"data\", \"location\": \"m1\"}", StorageVolume.class);
 
         assertThat(client.volumes().snapshots("local", volume)).containsExactly("b", "a");
     }

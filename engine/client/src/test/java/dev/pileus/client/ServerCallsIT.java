@@ -70,8 +70,7 @@ class ServerCallsIT {
                                 ClientException.class,
                                 e ->
                                         assertThat(e.failure())
-                                                .isEqualTo(
-                                                        Peers.refusalOfAStranger(cluster)));
+                                                .isEqualTo(Peers.refusalOfAStranger(cluster)));
             }
         }
 

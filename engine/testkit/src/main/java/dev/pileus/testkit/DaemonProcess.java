@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 /// directory.
 final class DaemonProcess {
     private static final Duration READY_WITHIN = Duration.ofSeconds(60);
-    private static final Duration STOPPED_WITHIN = Duration.ofSeconds(120);
+    private static final Duration STOPPED_WITHIN = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final String name;

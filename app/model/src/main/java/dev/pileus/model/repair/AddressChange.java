@@ -119,7 +119,8 @@ public record AddressChange(
         var task = new Reconfiguration(members(), commands, list, copy);
         return switch (commands.product()) {
             case PILEUS -> onEach("edit", commands.edit(list));
-            case INCUS, UNKNOWN -> RepairSteps.step(names(), "edit", onAll(commands.edit(list)), task);
+            case INCUS, UNKNOWN ->
+                    RepairSteps.step(names(), "edit", onAll(commands.edit(list)), task);
             case LXD ->
                     RepairSteps.step(
                             names(), "editLxd", ManualCommands.lxdScript(commands, list), task);
@@ -131,7 +132,8 @@ public record AddressChange(
     }
 
     private Step onEach(String action, String command) {
-        return RepairSteps.step(names(), action, onAll(command), new OnEach(members(), command, Optional.empty()));
+        return RepairSteps.step(
+                names(), action, onAll(command), new OnEach(members(), command, Optional.empty()));
     }
 
     private String onAll(String command) {

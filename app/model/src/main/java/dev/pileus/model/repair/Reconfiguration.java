@@ -14,16 +14,15 @@ import java.util.stream.Collectors;
 ///
 /// From LXD 5.21.3 and 6.2 on, `lxd cluster edit` runs on one member and writes a recovery archive,
 /// which is copied to the other members; they load it when they start. The editing member refuses
-/// to start if the archive stays in its database directory. Incus and older LXD write no
-/// archive, and need the edit on every member.
+/// to start if the archive stays in its database directory. Incus and older LXD write no archive,
+/// and need the edit on every member.
 ///
 /// Each member that is done keeps a copy of the archive beside its backup, where LXD ignores it. A
 /// new attempt skips those members.
 ///
 /// @param list the member list with the new addresses
 /// @param copy the file name of the database backup
-record Reconfiguration(
-        List<MovingMember> members, AdminCommands commands, String list, String copy)
+record Reconfiguration(List<MovingMember> members, AdminCommands commands, String list, String copy)
         implements Task {
     static final String ARCHIVE = "database/lxd_recovery_db.tar.gz";
     private static final String PATCH = "database/patch.global.sql";
@@ -58,7 +57,10 @@ record Reconfiguration(
 
     @Override
     public void run(ServerApi server) {
-        members.stream().filter(this::hasArchive).findFirst().ifPresentOrElse(this::send, this::edit);
+        members.stream()
+                .filter(this::hasArchive)
+                .findFirst()
+                .ifPresentOrElse(this::send, this::edit);
     }
 
     /// Runs the cluster edit on the member with the newest database copy, and moves the resulting

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /// Carries out the repairs with LXD's own tools, and checks what the cluster holds afterwards.
 @RealLxd
 class LxdRepairIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String STATE = "/state-directory";
 
     @Test
@@ -59,7 +59,9 @@ class LxdRepairIT {
             var survivor = inspect(new Host(cluster, "m1", true));
             var probes = AnsweringMembers.probe(DatabaseMember.of(image, survivor.raft()));
 
-            run(new DatabaseRepair(new Diagnosis(image, probes, List.of(survivor)), "copy"), client);
+            run(
+                    new DatabaseRepair(new Diagnosis(image, probes, List.of(survivor)), "copy"),
+                    client);
         }
 
         assertIntact(cluster);

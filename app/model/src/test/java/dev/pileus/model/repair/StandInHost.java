@@ -27,8 +27,8 @@ import java.util.Map;
 /// run in that folder, so the relative state directory is another one on each host.
 ///
 /// The script acts as LXD 5.21 does: an edit refuses a running daemon, a pending patch and a spare
-/// that becomes a voter, and writes a patch and an archive; a start loads an archive, and fails if there is a patch too.
-/// With the file `old` it writes no archive, like Incus and LXD 5.0.
+/// that becomes a voter, and writes a patch and an archive; a start loads an archive, and fails if
+/// there is a patch too. With the file `old` it writes no archive, like Incus and LXD 5.0.
 record StandInHost(Path folder) implements CommandShell {
     static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 

@@ -57,10 +57,7 @@ class LxdAccessIT {
 
             var newcomer = cluster.startNewcomer("m3");
             var instructions =
-                    new JoinInstructions(
-                            Product.LXD,
-                            cluster.joinToken("m3"),
-                            List.of());
+                    new JoinInstructions(Product.LXD, cluster.joinToken("m3"), List.of());
             Command.of(cluster.daemonProgram().toString(), "init", "--preseed")
                     .in(Map.of("LXD_DIR", newcomer.stateDir().toString()))
                     .reading(instructions.preseed(newcomer.hostAndPort()))
@@ -94,8 +91,8 @@ class LxdAccessIT {
             assertThat(restricted.volumes().snapshots("default", data)).containsExactly("s0");
 
             cluster.lxc("config", "trust", "remove", restricted.certificate().orElseThrow().hex());
-            console.awaitImage(image ->
-                    image.link() instanceof Link.Interrupted(Trouble.NotTrusted _, var _));
+            console.awaitImage(
+                    image -> image.link() instanceof Link.Interrupted(Trouble.NotTrusted _, var _));
         }
         if (cluster.hasExtension("access_management_tls")) {
             followsTheRightsOfAnIdentity(cluster);

@@ -28,9 +28,9 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
 /// Answers on the loopback address as LXD 5.21.7 and 6.9 do, where they differ from the
-/// distribution's LXD. It has the projects `default`, `blue` (with its own images,
-/// profiles and volumes) and `green` (with nothing of its own), and one entity of each kind in each
-/// project that can own one.
+/// distribution's LXD. It has the projects `default`, `blue` (with its own images, profiles and
+/// volumes) and `green` (with nothing of its own), and one entity of each kind in each project that
+/// can own one.
 public final class LxdStandIn implements AutoCloseable {
     private static final ClientIdentity IDENTITY =
             new ClientCertificates(InstantSource.system(), new SecureRandom()).create("lxd");
@@ -168,7 +168,11 @@ public final class LxdStandIn implements AutoCloseable {
                                 "networks_all_projects",
                                 "storage_volumes_all_projects"));
         if (release == Release.LXD_6_9) {
-            names.addAll(List.of("auth_bearer_devlxd", "operation_metadata_entity_url", "clustering_control_plane"));
+            names.addAll(
+                    List.of(
+                            "auth_bearer_devlxd",
+                            "operation_metadata_entity_url",
+                            "clustering_control_plane"));
         }
         return names;
     }

@@ -52,8 +52,8 @@ final class JoinInputs {
         SANDBOX
     }
 
-    /// Creates the form values, with the default group ticked. The member-specific keys begin empty:
-    /// LXD 6 sends the answering member's values, whose disk may hold data on another host.
+    /// Creates the form values, with the default group ticked. The member-specific keys begin
+    /// empty: LXD 6 sends the answering member's values, whose disk may hold data on another host.
     ///
     /// @param failureDomain the initial value of the failure domain field
     JoinInputs(ClusterImage image, String failureDomain) {

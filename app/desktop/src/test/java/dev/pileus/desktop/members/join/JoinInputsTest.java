@@ -14,7 +14,21 @@ class JoinInputsTest {
     void doesNotOfferTheDiskOfAnotherMember() {
         var source = new MemberConfigKey("storage-pool", "local", "source", "/dev/sdb", "");
         var empty = ClusterImage.nothing();
-        var image = new ClusterImage(empty.takenAt(), empty.link(), empty.server(), new Cluster("m1", true, List.of(source)), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), empty.definitions(), empty.pending());
+        var image =
+                new ClusterImage(
+                        empty.takenAt(),
+                        empty.link(),
+                        empty.server(),
+                        new Cluster("m1", true, List.of(source)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        empty.definitions(),
+                        empty.pending());
 
         assertThat(new JoinInputs(image, "").memberConfig())
                 .map(MemberConfigKey::value)
