@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.exports;
 
-import dev.pileus.api.internal.BackupMetadata;
+import dev.pileus.api.internal.backups.BackupMetadata;
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;

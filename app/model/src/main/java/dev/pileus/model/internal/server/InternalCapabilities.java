@@ -100,6 +100,15 @@ public record InternalCapabilities(Server server) {
         return server.has("instance_refresh_config");
     }
 
+    /// Returns whether other versions of this product may have keys of instances that it refuses.
+    public boolean changesInstanceKeys() {
+        return server.product() == Product.LXD;
+    }
+
+    public boolean hasCsm() {
+        return server.has("security_csm");
+    }
+
     /// Returns whether `boot.mode` has replaced `security.secureboot` and `security.csm`.
     public boolean hasBootMode() {
         return server.has("instance_boot_mode");

@@ -21,10 +21,11 @@ public enum FirmwareKeys {
     private static final String CSM = "security.csm";
 
     static FirmwareKeys of(Server server) {
-        if (new InternalCapabilities(server).hasBootMode()) {
+        var capabilities = new InternalCapabilities(server);
+        if (capabilities.hasBootMode()) {
             return BOOT_MODE;
         }
-        return server.has("security_csm") ? SWITCHES : SECURE_BOOT_ONLY;
+        return capabilities.hasCsm() ? SWITCHES : SECURE_BOOT_ONLY;
     }
 
     boolean lacks(String key) {

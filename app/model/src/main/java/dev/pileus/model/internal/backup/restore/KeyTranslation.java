@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.forms.FormKey;
 import dev.pileus.model.internal.forms.KeyMetadata;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.settings.KeyTemplates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
@@ -67,7 +67,8 @@ public record KeyTranslation(
         if (!product.equals(target.server())) {
             return read(server, image);
         }
-        if (image.server().product() != Product.LXD || version.equals(target.serverVersion())) {
+        if (!new InternalCapabilities(image.server()).changesInstanceKeys()
+                || version.equals(target.serverVersion())) {
             return NONE;
         }
         var all = read(server, image);

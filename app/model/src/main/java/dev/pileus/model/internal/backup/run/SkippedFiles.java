@@ -7,11 +7,12 @@ import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.calls.Reads;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Looks for the files that LXD leaves out of the export of a custom volume without a word: all at
 /// its top whose names begin with `backup.yaml`. Only a running instance can list a volume.
 record SkippedFiles(ServerApi api, SurveyReads reads) {
-    private static final String PREFIX = "backup.yaml";
+    private static final Pattern SKIPPED = Pattern.compile("(?s)backup\\.yaml.*");
 
     /// Records each volume that has such files, or that cannot be listed; blocks.
     void omit(List<BackupCandidate> candidates, ScopeContents inventory) {
@@ -38,7 +39,6 @@ record SkippedFiles(ServerApi api, SurveyReads reads) {
                 .flatMap(path ->
                         Reads.attempt(
                                 () -> api.backups().fileNames(user.project(), user.name(), path)))
-                .map(names ->
-                        names.stream().filter(name -> name.startsWith(PREFIX)).sorted().toList());
+                .map(names -> names.stream().filter(SKIPPED.asMatchPredicate()).sorted().toList());
     }
 }

@@ -1,4 +1,4 @@
-package dev.pileus.api.internal;
+package dev.pileus.api.internal.backups;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.yaml.YamlNode;
