@@ -63,9 +63,14 @@ class LeavingLxdIT {
         var site = new RestoreSite(cluster, "m1", directory);
         site.client("profile create machines\nprofile set machines " + firmware);
         var db = DataWorkload.of(cluster, "db").create("default").startWriting();
-        // The `dir` pools of our engine refuse a size.
+        // The `dir` pools of our engine refuse a size, also that of a snapshot.
         site.client(
-                "config device unset db root size\nstorage volume unset default db-data size --target m1");
+                """
+                config device unset db root size
+                storage volume unset default db-data size --target m1
+                query --wait -X DELETE /1.0/instances/db/snapshots/snap0
+                query --wait -X POST -d {"name":"snap0"} /1.0/instances/db/snapshots
+                """);
         var tree = db.tree();
         db.stopWriting();
         site.backUp("");
