@@ -146,6 +146,12 @@ class RestoreDrillIT {
                         .contains("\"security.guestapi\":\"false\"")
                         .doesNotContain("devlxd", key);
             }
+            // Incus gives a volume no UUID.
+            before.forEach((path, old) -> {
+                if (path.startsWith("storage-pools/")) {
+                    old.withObjectProperty("config").remove("volatile.uuid");
+                }
+            });
             // Incus gives every new project this feature, which LXD 5.0 lacks.
             Objects.requireNonNull(before.get("projects/shop"))
                     .withObjectProperty("config")
