@@ -65,7 +65,11 @@ final class ServerConfigKeys {
                 "images.default_architecture",
                 "",
                 ValueRule.oneOf(
-                        "x86_64", "i686", "aarch64", "armv7l", "ppc64le", "s390x", "riscv64"));
+                                "x86_64", "i686", "aarch64", "armv7l", "ppc64le", "s390x",
+                                "riscv64")
+                        .lacking(
+                                "armv[68]l|loongarch64|mips(64)?|ppc(64)?|riscv32",
+                                "no default architecture"));
         cluster("images.remote_cache_expiry", "10", Rules.integer());
         cluster("instances.placement.scriptlet", "", Rules.placementScriptlet());
         cluster("instances.nic.host_name", "random", ValueRule.oneOf("random", "mac"));

@@ -55,6 +55,9 @@ public final class NicAddresses {
         for (var family : Family.values()) {
             var key = family.key("address");
             var value = nic.getOrDefault(key, "");
+            if (value.equals("none")) {
+                throw refused("\"%s=none\" is not supported by this server".formatted(key));
+            }
             if (!value.isEmpty()) {
                 var address =
                         IpLiterals.parse(value)

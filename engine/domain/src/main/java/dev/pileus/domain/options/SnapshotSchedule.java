@@ -16,6 +16,10 @@ public final class SnapshotSchedule {
     private static final String STARTUP = "@startup";
     private static final int LONGEST = 500;
 
+    /// Matches the additions to cron's syntax that Incus accepts.
+    private static final Pattern EXTENDED =
+            Pattern.compile("\\?|\\d#\\d|\\b\\d*[LW]\\b|@(\\d+minutes|always)");
+
     /// Matches schedule entries that are separated by a comma without the required space: a comma
     /// next to an alias, or between two five-field expressions.
     private static final Pattern RUN_TOGETHER =
@@ -82,6 +86,11 @@ public final class SnapshotSchedule {
             var _ = of(text, 0);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
+            if (EXTENDED.matcher(text).find()) {
+                return Optional.of(
+                        "The schedule \"%s\" is not supported by this server: use numbers, names, lists, ranges, steps and *, or an alias such as @daily"
+                                .formatted(text));
+            }
             if (CronExpression.entries(text).stream().anyMatch(RUN_TOGETHER.asPredicate())) {
                 return Optional.of(
                         "Invalid schedule \"%s\": put a space after the comma between two entries, as in \"@daily, @weekly\""

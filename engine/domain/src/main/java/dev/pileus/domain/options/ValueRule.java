@@ -2,6 +2,7 @@ package dev.pileus.domain.options;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,6 +21,21 @@ public interface ValueRule {
         if (complaint.isPresent()) {
             throw new ApiException(400, prefix + complaint.get());
         }
+    }
+
+    /// Returns a rule that reports this rule's refusals of a form that Incus accepts as a limit of
+    /// this server instead of as a mistake.
+    ///
+    /// @param form a regular expression
+    /// @param instead what this server accepts
+    default ValueRule lacking(String form, String instead) {
+        return value ->
+                complaint(value)
+                        .map(complaint ->
+                                value.matches(form)
+                                        ? "\"%s\" is not supported by this server: use %s"
+                                                .formatted(value, instead)
+                                        : complaint);
     }
 
     static ValueRule anything() {
@@ -43,9 +59,7 @@ public interface ValueRule {
     static ValueRule count() {
         return value ->
                 unless(
-                        isLong(value)
-                                && Long.parseLong(value) >= 0
-                                && Long.parseLong(value) < 1L << 32,
+                        value.matches("\\d{1,18}") && Long.parseLong(value) < 1L << 32,
                         "Invalid value for uint32 \"" + value + "\"");
     }
 
@@ -74,7 +88,14 @@ public interface ValueRule {
 
     /// Accepts an image compression program, optionally with arguments.
     static ValueRule compression() {
-        return matching(Patterns.COMPRESSION);
+        return matching(Patterns.COMPRESSION)
+                .lacking("(lz4|lzma|pigz|pzstd|squashfs)( .*)?", "gzip, bzip2, xz, zstd or none");
+    }
+
+    /// Returns the rule that accepts the permissions of a file in octal.
+    static ValueRule mode() {
+        return matching(Pattern.compile("0{0,8}[0-7]{1,3}"))
+                .lacking("0*[0-7]{4}", "a mode up to 0777");
     }
 
     private static Optional<String> unless(boolean fine, String complaint) {
@@ -82,13 +103,14 @@ public interface ValueRule {
     }
 
     private static boolean isLong(String value) {
-        return Patterns.INTEGER.matcher(value).matches();
+        return Patterns.INTEGER.matcher(value).matches()
+                && new BigInteger(value).bitLength() < Long.SIZE;
     }
 
     /// The regular expressions of the rules.
     final class Patterns {
 
-        static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
+        static final Pattern INTEGER = Pattern.compile("[+-]?\\d{1,19}");
 
         static final Pattern COMPRESSION = Pattern.compile("((gzip|bzip2|xz|zstd|none)( .*)?)?");
 

@@ -97,6 +97,9 @@ public final class InstanceOptions {
                     + "|security\\.(agent|bpffs|devlxd|guestapi|protection|sev|syscalls)\\..+"
                     + "|security\\.(csm|iommu|promote_to_idmap_owner|secureboot|sev)";
 
+    private static final ValueRule PROCESSES = InstanceOptions::processes;
+    private static final ValueRule CPU_SHARE = InstanceOptions::allowance;
+
     private static final Options OPTIONS =
             Options.builder()
                     .keys(
@@ -119,7 +122,9 @@ public final class InstanceOptions {
                             "boot.stop.priority")
                     .keys(count(), "security.idmap.size")
                     .keys(InstanceOptions::firstId, "security.idmap.base")
-                    .keys(InstanceOptions::processes, "limits.processes")
+                    .keys(
+                            PROCESSES.lacking("[+-]?\\d+", "a number from 8 to 2147483647"),
+                            "limits.processes")
                     .keys(oneOf("stop", "stateful-stop", "force-stop"), "boot.host_shutdown_action")
                     .keys(
                             oneOf(
@@ -131,8 +136,17 @@ public final class InstanceOptions {
                                     "stateful-stop",
                                     "force-stop"),
                             "cluster.evacuate")
-                    .keys(saying("Invalid CPU limit syntax", CPUS), "limits.cpu")
-                    .keys(InstanceOptions::allowance, "limits.cpu.allowance")
+                    .keys(
+                            saying("Invalid CPU limit syntax", CPUS)
+                                    .lacking(
+                                            "(sockets|cores|threads)=.*",
+                                            "a number or a list of CPUs"),
+                            "limits.cpu")
+                    .keys(
+                            CPU_SHARE.lacking(
+                                    "[+-]?\\d+%|\\d+(ms)?/\\d+(ms)?",
+                                    "1% or more, or a time such as 25ms/100ms with a period up to 1000ms"),
+                            "limits.cpu.allowance")
                     .keys(InstanceOptions::memory, "limits.memory")
                     .keys(InstanceOptions::swap, "limits.memory.swap")
                     .keys(
@@ -377,6 +391,9 @@ public final class InstanceOptions {
                 .filter(line ->
                         !LXC_LINE.matcher(line).matches() || LXC_REFUSED.matcher(line).matches())
                 .findFirst()
-                .map("Invalid raw.lxc, not a setting that can be made: %s"::formatted);
+                .map(line ->
+                        LXC_REFUSED.matcher(line).matches()
+                                ? "This setting of raw.lxc is not supported by this server: " + line
+                                : "Invalid raw.lxc, not a setting that can be made: " + line);
     }
 }

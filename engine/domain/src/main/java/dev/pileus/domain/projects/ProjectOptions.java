@@ -10,6 +10,7 @@ import static dev.pileus.domain.options.ValueRule.size;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.options.internal.IdRange;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Arrays;
@@ -28,7 +29,10 @@ final class ProjectOptions {
                                     .map(Feature::key)
                                     .toArray(String[]::new))
                     .keys(bool(), "restricted", "images.auto_update_cached")
-                    .keys(count(), "images.auto_update_interval", "images.remote_cache_expiry")
+                    .keys(
+                            ValueRule.integer(),
+                            "images.auto_update_interval",
+                            "images.remote_cache_expiry")
                     .keys(anything(), "images.default_architecture")
                     .keys(
                             compression(),

@@ -7,7 +7,6 @@ import dev.pileus.domain.options.ValueRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A device that listens on one side, the host or the instance, and connects on the other.
@@ -50,13 +49,7 @@ public record ProxyDevice(
         }
         var access =
                 new SocketAccess(
-                        Integer.parseInt(
-                                value(
-                                        keys,
-                                        "mode",
-                                        "0644",
-                                        ValueRule.matching(Pattern.compile("0?[0-7]{1,3}"))),
-                                8),
+                        Integer.parseInt(value(keys, "mode", "0644", ValueRule.mode()), 8),
                         Long.parseLong(value(keys, "uid", "0", ValueRule.count())),
                         Long.parseLong(value(keys, "gid", "0", ValueRule.count())));
         return new ProxyDevice(

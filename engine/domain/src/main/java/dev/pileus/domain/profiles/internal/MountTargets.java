@@ -17,11 +17,15 @@ public final class MountTargets {
             throw new ApiException(400, "The path must not contain \"..\"");
         }
         if (!target.startsWith("/")) {
-            throw new ApiException(400, "The path must be absolute");
+            throw new ApiException(
+                    400,
+                    "The path must be absolute: a relative one is not supported by this server");
         }
         var path = Path.of(target).normalize();
         if (path.startsWith("/proc") || path.startsWith("/sys")) {
-            throw new ApiException(400, "The kernel has its own files there");
+            throw new ApiException(
+                    400,
+                    "The kernel has its own files there: paths in /proc and /sys are not supported by this server");
         }
         for (var name : path) {
             if (name.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_FILE_NAME) {

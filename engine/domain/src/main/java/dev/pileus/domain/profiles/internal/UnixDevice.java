@@ -38,7 +38,7 @@ public record UnixDevice(
                     .keys(upTo((1 << 12) - 1), "major")
                     .keys(upTo((1 << 20) - 1), "minor")
                     .keys(upTo(IdRange.HIGHEST), "gid", "uid")
-                    .keys(ValueRule.matching(Pattern.compile("0?[0-7]{1,3}")), "mode")
+                    .keys(ValueRule.mode(), "mode")
                     .keys(ValueRule.bool(), "required")
                     .userKeys()
                     .build();
