@@ -93,6 +93,8 @@ public final class IncompleteVolumes {
             Function<Reader, StoredVolume> drawing,
             Map<String, String> sourceConfig,
             long replaced) {
+        // Opens the pool first: without it, the row of a failed volume could not be removed.
+        var _ = places.of(database.readLatest(drawing::apply));
         var draft =
                 database.decide(reader -> {
                     var drawn = drawing.apply(reader);

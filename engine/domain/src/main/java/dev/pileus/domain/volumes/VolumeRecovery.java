@@ -1,8 +1,10 @@
 package dev.pileus.domain.volumes;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;
+import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
@@ -28,6 +30,12 @@ public final class VolumeRecovery {
     /// The longest expected delay from inserting a volume or snapshot row until work on its files
     /// begins.
     private static final Duration LONGEST_COMMISSION = Duration.ofMinutes(2);
+
+    private static final String CREATED =
+            """
+            SELECT p.id FROM storage_pools p JOIN storage_pools_nodes n ON n.storage_pool_id = p.id
+            WHERE p.name = ? AND n.node_id = ? AND n.state = 1\
+            """;
 
     private final Database database;
     private final ThisMember here;
@@ -71,7 +79,28 @@ public final class VolumeRecovery {
             }
         }
         deleteOrphans(temporary);
+        deleteRefused();
         pools.tidy();
+    }
+
+    /// Deletes the rows that earlier releases kept of volumes that they refused, because the pool
+    /// was not created on this member.
+    private void deleteRefused() {
+        if (!database.read(this::refused).isEmpty()) {
+            database.change(reader -> {
+                var batch = Batch.builder();
+                refused(reader).forEach(volume -> batch.add(VolumesRepository.delete(volume)));
+                return batch.build();
+            });
+        }
+    }
+
+    private List<StoredVolume> refused(Reader reader) {
+        return Volumes.all(reader).stream()
+                .filter(volume -> volume.member() == here.id())
+                .filter(volume -> isAbandoned(volume.whole(), volume.createdAt()))
+                .filter(volume -> reader.select(CREATED, volume.pool(), here.id()).isEmpty())
+                .toList();
     }
 
     /// Deletes expired snapshots. This may take long, and no other work waits for it.

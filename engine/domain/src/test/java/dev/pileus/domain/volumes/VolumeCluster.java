@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.database.Batch;
@@ -62,9 +63,16 @@ public final class VolumeCluster implements AutoCloseable {
 
         private One(ThisMember here) {
             member = here.name();
+            var pools = PlainVolumes.in(folder.resolve(here.name()), SlowFolders::new);
             places =
                     new CustomVolumes(
-                            PlainVolumes.in(folder.resolve(here.name()), SlowFolders::new),
+                            pool -> {
+                                if (pool.equals("pending")) {
+                                    throw new ApiException(
+                                            400, "The pool is not created on this member");
+                                }
+                                return pools.volumes(pool);
+                            },
                             PoolVolume::createCopyOf);
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);

@@ -21,6 +21,8 @@ import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +48,46 @@ class VolumesTest {
     @AfterEach
     void stop() {
         cluster.close();
+    }
+
+    @Test
+    void leavesNothingOnAPoolThatIsNotCreatedOnTheMember() {
+        cluster.run("INSERT INTO storage_pools (name, driver, state) VALUES ('pending', 'dir', 0)");
+
+        assertRefused(
+                400,
+                "The pool is not created on this member",
+                () -> m1.creation.create("pending", "default", empty("v")));
+
+        assertThat(m1.volumes.list("pending", "default", "")).isEmpty();
+    }
+
+    @Test
+    void removesWhatAnEarlierReleaseLeftOnSuchAPool() throws InterruptedException {
+        cluster.run("INSERT INTO storage_pools (name, driver, state) VALUES ('pending', 'dir', 0)");
+        m1.creation.create("p1", "default", empty("whole"));
+        cluster.run("UPDATE storage_pools_nodes SET state = 0");
+        var row =
+                new StoredVolume(
+                        0,
+                        "pending",
+                        "default",
+                        "v",
+                        1,
+                        "m1",
+                        "",
+                        Map.of(),
+                        Instant.EPOCH,
+                        List.of(),
+                        false,
+                        0,
+                        false);
+        cluster.database.change(_ -> VolumesRepository.insert(row));
+
+        m1.recovery.run();
+
+        assertThat(m1.volumes.list("pending", "default", "")).isEmpty();
+        assertThat(m1.volumes.list("p1", "default", "")).hasSize(1);
     }
 
     @Test
