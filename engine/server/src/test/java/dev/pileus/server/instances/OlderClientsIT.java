@@ -50,10 +50,10 @@ class OlderClientsIT {
         assertThat(folder.resolve("pulled")).hasSameTextualContentAs(hosts);
 
         assertThat(client("cluster", "list", "-f", "csv")).contains("m1,", "m2,", "m3,");
-        client("cluster", "evacuate", "m2", "--force");
+        client("cluster", "evacuate", "m2");
         assertThat(client("list", "-f", "csv", "-c", "ns")).isEqualTo("c1,RUNNING");
         assertThat(client("list", "-f", "csv", "-c", "L")).isNotEqualTo("m2");
-        client("cluster", "restore", "m2", "--force");
+        client("cluster", "restore", "m2");
         assertThat(client("list", "-f", "csv", "-c", "nsL")).isEqualTo("c1,RUNNING,m2");
 
         assertThatThrownBy(() -> client("delete", "c1"))
@@ -66,8 +66,11 @@ class OlderClientsIT {
         assertThat(client("list", "-f", "csv")).isEmpty();
     }
 
+    /// Confirms the questions of `cluster`, since `--force` does not skip them in LXD 6.
     private String client(String... arguments) {
         var home = new StockHome(folder.resolve("home"), cluster.member("m1").stateDir());
-        return (program.equals("lxc") ? home.lxc(arguments) : home.incus6(arguments)).output();
+        return (program.equals("lxc") ? home.lxc(arguments) : home.incus6(arguments))
+                .reading(arguments[0].equals("cluster") ? "yes\n" : "")
+                .output();
     }
 }
