@@ -21,6 +21,7 @@ import dev.pileus.server.http.RouteTable.Route;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.UnixListener;
+import dev.pileus.server.http.routes.AllVolumesRoutes;
 import dev.pileus.server.http.routes.CertificateRoutes;
 import dev.pileus.server.http.routes.EventRoutes;
 import dev.pileus.server.http.routes.InternalRoutes;
@@ -260,6 +261,7 @@ public final class Daemon implements AutoCloseable {
         routes.add(backups.routes(forwarder));
         var copies = CopyWiring.requests(base, instances, storage, moves.moves(), forwarder);
         routes.addAll(storage.routes(forwarding, forwarder, instances, uploads, copies));
+        routes.add(new AllVolumesRoutes(definitions.pools(), storage.volumes));
         routes.addAll(
                 instances.routes(
                         forwarder,

@@ -138,6 +138,10 @@ class StoresIT {
         client.refuses("The storage pool is currently in use", "storage", "delete", "p1");
 
         client.run("storage", "volume", "copy", "p1/v", "p2/w");
+        // what `lxc storage volume list` of LXD 5.21 and 6 sends without a pool
+        assertThat(client.run("query", "/1.0/storage-volumes?recursion=1&filter=name+eq+w"))
+                .contains("\"pool\": \"p2\"", "\"name\": \"w\"", "\"content_type\": \"filesystem\"")
+                .doesNotContain("p1");
         assertThat(member.stateDir().resolve("storage-pools/p2/custom/default_w/f"))
                 .hasContent("one");
         client.run("storage", "volume", "rename", "p2", "w", "x");

@@ -77,7 +77,10 @@ public final class VolumeRoutes implements Routes {
     }
 
     private List<StorageVolume> all(Request request) {
-        var pool = request.parameter("pool");
+        return all(volumes, request, request.parameter("pool"));
+    }
+
+    static List<StorageVolume> all(VolumesService volumes, Request request, String pool) {
         return request.allProjects() && request.caller().isUnrestricted()
                 ? volumes.listAll(pool, request.target())
                 : volumes.list(pool, request.project(), request.target());
