@@ -27,6 +27,15 @@ enum BareDaemon {
             WantedBy=multi-user.target
             """;
 
+    private static final String INCUS_SCRIPT =
+            """
+            mkdir -p /run/incus-templates
+            exec env INCUS_SKIP_INSTANCE_TYPES=true INCUS_LXC_TEMPLATE_CONFIG=/run/incus-templates incusd --group root
+            """;
+
+    private static final String ENGINE_SCRIPT =
+            "exec pileus-engine daemon --state-dir /var/lib/pileus/engine --group pileus\n";
+
     private static final String UNITS = "/etc/systemd/system/";
     private static final String CONTAINERS_UNIT = "pileus-containers.service";
     private static final String STOP_SCRIPT = "/usr/lib/pileus-engine/bin/stop-containers";
@@ -55,6 +64,13 @@ enum BareDaemon {
             host.write(UNITS + unit, INCUS_UNIT);
         }
         host.run("systemctl", "enable", "--now", "--no-block", unit);
+    }
+
+    /// Starts the daemon now and at each boot, with the kit's `systemctl.sh`.
+    void startWithoutSystemd(BareHost host) {
+        host.write("/etc/testkit/daemon", this == ENGINE ? ENGINE_SCRIPT : INCUS_SCRIPT);
+        host.run("ln", "-sf", "/opt/incus7/bin/incusd", "/usr/local/bin/");
+        host.run("systemctl", "start", unit);
     }
 
     /// Writes the script that becomes a host's `/usr/bin/pileus-engine`, if the engine is built.

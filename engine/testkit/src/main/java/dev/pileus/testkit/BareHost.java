@@ -17,20 +17,31 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// One simulated server of [BareHosts]. It runs this machine's programs from an overlay file system
-/// that takes its writes, with systemd as process 1. `eth0` is on the test LAN; `eth1` is on a
-/// second LAN, and is down.
+/// that takes its writes, with systemd or, in [SeparateHosts], a script as process 1. `eth0` is on
+/// the test LAN; `eth1` is on a second LAN, and is down.
 public final class BareHost {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+    /// The exit code with which `init.sh` asks for a new boot.
+    private static final int REBOOT = 133;
+
+    /// The program that is process 1.
+    enum Init {
+        SYSTEMD,
+        SCRIPT
+    }
+
     private final BareLan lan;
+    private final Init init;
     private final String name;
     private final int number;
     private final Path home;
     private volatile @Nullable Process namespaces;
     private volatile @Nullable BareDaemon daemon;
 
-    BareHost(BareLan lan, String name, int number) {
+    BareHost(BareLan lan, Init init, String name, int number) {
         this.lan = lan;
+        this.init = init;
         this.name = name;
         this.number = number;
         this.home = lan.root().resolve(name);
@@ -49,7 +60,7 @@ public final class BareHost {
 
     /// Returns a command that runs as root on this host until the host is next powered off.
     public Command command(String... words) {
-        var target = Stream.of(name, Long.toString(systemd().pid()));
+        var target = Stream.of(name, Long.toString(firstProcess().pid()));
         return lan.script("enter", Stream.concat(target, Stream.of(words)).toList());
     }
 
@@ -91,7 +102,7 @@ public final class BareHost {
             throw new IllegalStateException("Cannot attach a disk: " + attached.errors());
         }
         if (isOn()) {
-            var devices = "/proc/" + systemd().pid() + "/root/dev";
+            var devices = "/proc/" + firstProcess().pid() + "/root/dev";
             Command.of("sh", "-c", "cp -an \"$0\"/disks/loop$1* \"$2\"", "" + home, loop, devices)
                     .output();
         }
@@ -112,7 +123,11 @@ public final class BareHost {
 
     void beginDaemon(BareDaemon chosen) {
         daemon = chosen;
-        chosen.start(this);
+        if (init == Init.SYSTEMD) {
+            chosen.start(this);
+        } else {
+            chosen.startWithoutSystemd(this);
+        }
     }
 
     /// Waits until the daemon answers. After a boot, a cluster member may not answer until its
@@ -185,23 +200,36 @@ public final class BareHost {
         powerOn();
     }
 
+    /// Returns whether the host has gone down for a reboot, which [#powerOn()] completes.
+    boolean awaitsBoot() {
+        var ended = namespaces;
+        return ended != null && !ended.isAlive() && ended.exitValue() == REBOOT;
+    }
+
     /// Drops all packets of `eth0`, whose link stays up, until [#reconnect()] or the next boot.
     public void cutOff() {
         lan.configureSwitch("link set port%d-0 nomaster\n".formatted(number));
     }
 
     public void reconnect() {
-        lan.configureSwitch("link set port%d-0 master lan0\n".formatted(number));
+        plugInto("lan0");
+    }
+
+    void plugInto(String bridge) {
+        lan.configureSwitch("link set port%d-0 master %s\n".formatted(number, bridge));
     }
 
     /// Returns the last 2,000 lines of the journal of all boots, also while the host is off.
     public String journal() {
+        if (init == Init.SCRIPT) {
+            return Command.of("tail", "-n2000", home + "/upper/var/log/testkit.log").run().output();
+        }
         var folder = "--directory=" + home.resolve("upper/var/log/journal");
         return Command.of("journalctl", folder, "--no-pager", "--lines=2000").run().output();
     }
 
     void beginBoot() {
-        var arguments = List.of(name, lan.switchNamespace(), "" + number, address());
+        var arguments = List.of(name, lan.switchNamespace(), "" + number, address(), init.name());
         namespaces = BareLan.start(lan.script("power-on", arguments).words());
     }
 
@@ -210,7 +238,12 @@ public final class BareHost {
         if (namespaces().inputReader(UTF_8).lines().peek(lines::add).noneMatch("booting"::equals)) {
             throw new IllegalStateException(name + " does not boot: " + String.join("\n", lines));
         }
-        var listening = Path.of("/proc/" + systemd().pid(), "root/run/systemd/private");
+        if (init == Init.SCRIPT) {
+            var booted = Path.of("/proc/" + firstProcess().pid(), "root/run/testkit/booted");
+            waiting("the boot").until(() -> Files.exists(booted));
+            return;
+        }
+        var listening = Path.of("/proc/" + firstProcess().pid(), "root/run/systemd/private");
         waiting("systemd").until(() -> !isOn() || Files.exists(listening));
         var state = command("systemctl", "is-system-running");
         waiting("the boot")
@@ -233,7 +266,7 @@ public final class BareHost {
         return running;
     }
 
-    private ProcessHandle systemd() {
+    private ProcessHandle firstProcess() {
         return namespaces()
                 .children()
                 .findFirst()

@@ -24,28 +24,35 @@ public final class BareHosts implements AutoCloseable {
 
     private final BareLan lan = BareLan.create();
     private final List<BareHost> hosts = new CopyOnWriteArrayList<>();
+    private final BareHost.Init init;
     private boolean testConnected;
     private boolean closed;
 
-    private BareHosts() {}
+    BareHosts(BareHost.Init init) {
+        this.init = init;
+    }
 
     /// Boots servers named `srv-a`, `srv-b` and so on, without daemons and disks.
     public static BareHosts start(int count) {
-        var started = new BareHosts();
+        var started = new BareHosts(BareHost.Init.SYSTEMD);
         try {
-            if (IsolatedJvm.isCurrent()) {
-                started.connectTest();
-            }
-            for (int index = 0; index < count; index++) {
-                started.create("srv-" + (char) ('a' + index), ADMIN_NUMBER + 1 + index).beginBoot();
-            }
-            started.hosts.forEach(BareHost::awaitBoot);
+            started.boot(count);
             return started;
         } catch (RuntimeException e) {
             try (started) {
                 throw e;
             }
         }
+    }
+
+    void boot(int count) {
+        if (IsolatedJvm.isCurrent()) {
+            connectTest();
+        }
+        for (int index = 0; index < count; index++) {
+            create("srv-" + (char) ('a' + index), ADMIN_NUMBER + 1 + index).beginBoot();
+        }
+        hosts.forEach(BareHost::awaitBoot);
     }
 
     /// Boots one more server.
@@ -86,10 +93,14 @@ public final class BareHosts implements AutoCloseable {
         startDaemons(BareDaemon.INCUS);
     }
 
-    private void startDaemons(BareDaemon daemon) {
+    void startDaemons(BareDaemon daemon) {
         var servers = servers();
         servers.forEach(server -> server.beginDaemon(daemon));
         servers.forEach(BareHost::awaitDaemon);
+    }
+
+    BareLan lan() {
+        return lan;
     }
 
     Path root() {
@@ -102,7 +113,7 @@ public final class BareHosts implements AutoCloseable {
             throw new IllegalArgumentException("Invalid or taken host name: " + name);
         }
         lan.register("host", name);
-        var host = new BareHost(lan, name, number);
+        var host = new BareHost(lan, init, name, number);
         hosts.add(host);
         return host;
     }
@@ -111,7 +122,7 @@ public final class BareHosts implements AutoCloseable {
         Command.of("ip", "-batch", "-")
                 .reading(
                         """
-                        link add eth0 type veth peer name test netns %s
+                        link add eth0 address 02:70:00:00:00:02 type veth peer name test netns %s
                         address add %s/24 broadcast + dev eth0
                         link set eth0 up
                         route add 224.0.0.0/4 dev eth0

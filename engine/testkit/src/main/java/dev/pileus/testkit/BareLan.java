@@ -31,7 +31,9 @@ final class BareLan {
                     "install",
                     "enter",
                     "disk",
-                    "lsblk");
+                    "lsblk",
+                    "init",
+                    "systemctl");
 
     private final Path root;
     private final Process keeper;

@@ -28,17 +28,31 @@ public final class LoopbackSsh implements AutoCloseable {
     ///   In a command sent to one of these addresses, the first member's name after a `/` or `-` is
     ///   replaced with the name of that address's member.
     public LoopbackSsh(Path directory, String... members) throws IOException {
+        this.directory = directory;
+        var port = freePort();
+        writeLogin(directory, port);
+        Files.writeString(directory.resolve("sshd_config"), serverConfig(directory, port, members));
+        Files.createDirectories(Path.of("/run/sshd"));
+        daemon =
+                new ProcessBuilder(PROGRAM.toString(), "-D", "-e", "-f", file("sshd_config"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve("log").toFile())
+                        .start();
+        await("sshd").atMost(Duration.ofSeconds(20)).until(() -> listens(port));
+    }
+
+    /// Writes the keys `host` and `client`, the file `authorized`, and an `ssh_config` that uses
+    /// them.
+    static void writeLogin(Path directory, int port) throws IOException {
         assumeTrue(
                 Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI")),
                 "openssh-server is not installed");
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can start sshd");
-        this.directory = directory;
-        var port = freePort();
         for (var key : new String[] {"host", "client"}) {
-            Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file(key)).output();
+            Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory + "/" + key)
+                    .output();
         }
         Files.copy(directory.resolve("client.pub"), directory.resolve("authorized"));
-        Files.writeString(directory.resolve("sshd_config"), serverConfig(directory, port, members));
         Files.writeString(
                 directory.resolve("ssh_config"),
                 """
@@ -49,14 +63,7 @@ public final class LoopbackSsh implements AutoCloseable {
                   StrictHostKeyChecking accept-new
                   UserKnownHostsFile %s
                 """
-                        .formatted(port, file("client"), file("known")));
-        Files.createDirectories(Path.of("/run/sshd"));
-        daemon =
-                new ProcessBuilder(PROGRAM.toString(), "-D", "-e", "-f", file("sshd_config"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("log").toFile())
-                        .start();
-        await("sshd").atMost(Duration.ofSeconds(20)).until(() -> listens(port));
+                        .formatted(port, directory.resolve("client"), directory.resolve("known")));
     }
 
     /// Returns an `sshd_config` that accepts only the key, and only on loopback addresses.
@@ -65,20 +72,23 @@ public final class LoopbackSsh implements AutoCloseable {
                 IntStream.rangeClosed(1, Math.max(1, members.length))
                         .mapToObj(number -> "ListenAddress 127.0.0." + number + ":" + port + "\n")
                         .collect(Collectors.joining());
-        return addresses
-                + """
-                HostKey %s
-                AuthorizedKeysFile %s
-                PermitRootLogin yes
-                PasswordAuthentication no
-                KbdInteractiveAuthentication no
-                StrictModes no
-                UsePAM no
-                PidFile none
-                MaxStartups 50
-                """
-                        .formatted(directory.resolve("host"), directory.resolve("authorized"))
-                + computers(members);
+        return addresses + keyOnly(directory) + computers(members);
+    }
+
+    /// Returns the lines of an `sshd_config` that accept only the key of [#writeLogin].
+    static String keyOnly(Path directory) {
+        return """
+        HostKey %s
+        AuthorizedKeysFile %s
+        PermitRootLogin yes
+        PasswordAuthentication no
+        KbdInteractiveAuthentication no
+        StrictModes no
+        UsePAM no
+        PidFile none
+        MaxStartups 50
+        """
+                .formatted(directory.resolve("host"), directory.resolve("authorized"));
     }
 
     private static String computers(String... members) {

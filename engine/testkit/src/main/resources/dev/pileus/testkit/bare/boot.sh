@@ -1,10 +1,10 @@
 # shellcheck shell=bash source-path=SCRIPTDIR
-# Process 1 of a host: connects it, mounts its root and becomes systemd. Arguments: HOST SWITCH NUMBER ADDRESS
+# Process 1 of a host: connects it, mounts its root and becomes its init. Arguments: HOST SWITCH NUMBER ADDRESS SYSTEMD|SCRIPT
 set -e
 . "$(dirname "$0")/common.sh"
 [ $$ = 1 ]
 umask 022
-name=$1 switch=$2 number=$3 address=$4
+name=$1 switch=$2 number=$3 address=$4 init=$5
 home=$root/$name
 new=$home/root
 
@@ -75,12 +75,24 @@ mount_kernel() {
     done
 }
 
+# Deletes the programs that shut a machine down from the host's overlay, and installs the kit's own under their names.
+replace_systemd() {
+    chroot "$new" bash -ec 'rm -f {/usr,}/{bin,sbin}/{systemctl,reboot,shutdown,poweroff,halt,telinit,init} /lib/systemd/systemd{,-shutdown}
+        for name in reboot shutdown poweroff halt; do ln -s /usr/bin/systemctl /usr/sbin/$name; done'
+    # each login would run this machine's, which may wait for a lock file that the overlay has preserved
+    chroot "$new" rm -f /root/.bashrc
+    install "$root/systemctl.sh" "$new/usr/bin/systemctl"
+    install -D "$root/init.sh" "$new/etc/testkit/init"
+    cp "$root"/ssh/{sshd_config,host,authorized} "$new/etc/testkit/"
+}
+
 connect
 mount_root
 if [ ! -e "$home/installed" ]; then
     chroot "$new" bash -s "$name" "$(tr -d - </proc/sys/kernel/random/uuid)" <"$root/install.sh"
     [ ! -e "$home/pileus-engine" ] || install "$home/pileus-engine" "$new/usr/bin/"
     install "$root/lsblk.sh" "$new/usr/local/bin/lsblk"
+    [ "$init" = SYSTEMD ] || replace_systemd
     touch "$home/installed"
 fi
 mount_devices
@@ -92,5 +104,8 @@ cd /
 umount --lazy /run/machine
 rmdir /run/machine
 mount --make-rshared /
+# hides the only mount of /proc whose sysrq-trigger is writable
+[ "$init" = SYSTEMD ] || mount -t tmpfs -o ro tmpfs /run/kernel
 echo booting
+[ "$init" = SYSTEMD ] || exec "${restricted[@]}" env -i /etc/testkit/init
 exec "${restricted[@]}" env -i container=pileus-testkit /lib/systemd/systemd --unit=multi-user.target --log-target=journal

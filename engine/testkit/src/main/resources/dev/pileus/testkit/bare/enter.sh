@@ -1,5 +1,5 @@
 # shellcheck shell=bash source-path=SCRIPTDIR
-# Runs a command on a host, with the limits of its other processes. Arguments: HOST PID-OF-SYSTEMD WORD...
+# Runs a command on a host, with the limits of its other processes. Arguments: HOST PID-OF-INIT WORD...
 set -e
 . "$(dirname "$0")/common.sh"
 for group in $(groups_of "$1"); do

@@ -1,0 +1,136 @@
+package dev.pileus.testkit;
+
+import dev.pileus.testkit.Formation.TestPreseed;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A cluster of `srv-a` to `srv-c`, each on a [BareHost] with its own sshd, and with the pool and
+/// the image of a [RealCluster]. The hosts have no systemd: their `systemctl` and `reboot` are a
+/// script of the kit, so the console's default commands act on one simulated host only.
+///
+/// Mark the test with [RealHosts] and [InIsolatedNetwork].
+public final class SeparateHosts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SeparateHosts.class);
+    private static final int SSH_PORT = 22;
+
+    private final BareHosts hosts = new BareHosts(BareHost.Init.SCRIPT);
+    private final ScheduledExecutorService firmware = Executors.newSingleThreadScheduledExecutor();
+
+    private SeparateHosts() {}
+
+    /// Forms a cluster of Incus 7.
+    public static SeparateHosts ofIncus() throws IOException {
+        return start(BareDaemon.INCUS);
+    }
+
+    /// Forms a cluster of our engine.
+    public static SeparateHosts ofEngine() throws IOException {
+        return start(BareDaemon.ENGINE);
+    }
+
+    private static SeparateHosts start(BareDaemon daemon) throws IOException {
+        if (!IsolatedJvm.isCurrent()) {
+            throw new IllegalStateException("Mark the test with @InIsolatedNetwork");
+        }
+        var started = new SeparateHosts();
+        try {
+            started.boot(daemon);
+            started.form();
+            return started;
+        } catch (IOException | RuntimeException e) {
+            try (started) {
+                throw e;
+            }
+        }
+    }
+
+    private void boot(BareDaemon daemon) throws IOException {
+        var ssh = Files.createDirectory(hosts.root().resolve("ssh"));
+        LoopbackSsh.writeLogin(ssh, SSH_PORT);
+        Files.writeString(ssh.resolve("sshd_config"), LoopbackSsh.keyOnly(Path.of("/etc/testkit")));
+        hosts.boot(3);
+        for (var host : servers()) {
+            // Without ARP, packets to a host that is off or cut off vanish; see `init.sh`.
+            var mac = host.run("cat", "/sys/class/net/eth0/address");
+            Command.of("ip", "neighbour", "replace", host.address(), "lladdr", mac, "dev", "eth0")
+                    .output();
+        }
+        hosts.startDaemons(daemon);
+        var _ =
+                firmware.scheduleWithFixedDelay(
+                        this::completeReboots, 0, 100, TimeUnit.MILLISECONDS);
+    }
+
+    private void completeReboots() {
+        try {
+            servers().stream().filter(BareHost::awaitsBoot).forEach(BareHost::powerOn);
+        } catch (RuntimeException failed) {
+            LOG.error("A host does not boot again", failed);
+        }
+    }
+
+    private void form() {
+        var first = servers().getFirst();
+        first.incus("admin", "init", "--preseed")
+                .reading(TestPreseed.bootstrap(member(first)))
+                .output();
+        first.incus("profile", "unset", "default", "security.privileged").output();
+        var threshold = ClusterOptions.SHORTEST_OFFLINE_THRESHOLD.toSeconds();
+        first.incus("config", "set", "cluster.offline_threshold=" + threshold).output();
+        for (var host : servers().subList(1, servers().size())) {
+            var token = RealCluster.lastLine(first.incus("cluster", "add", host.name()).output());
+            host.incus("admin", "init", "--preseed")
+                    .reading(TestPreseed.join(member(host), token))
+                    .output();
+        }
+        first.importBusybox();
+    }
+
+    private static PeerMember member(BareHost host) {
+        var address = URI.create("https://" + host.address() + ":8443");
+        var state = host.socket().resolveSibling("");
+        return new PeerMember(host.name(), address, host.socket(), state, -1, state);
+    }
+
+    public List<BareHost> servers() {
+        return hosts.servers();
+    }
+
+    public BareHost host(String name) {
+        return hosts.host(name);
+    }
+
+    /// Returns the `ssh` options and destination that log in as root.
+    ///
+    /// @param address a host's address, or a placeholder for it
+    public String destination(String address) {
+        return "-F %s/ssh/ssh_config root@%s".formatted(hosts.root(), address);
+    }
+
+    /// Splits the network until [#heal()]: the test and this host reach only each other. Packets
+    /// between the two sides are dropped, and all links stay up.
+    public void splitOff(BareHost host) {
+        hosts.lan().configureSwitch("link set test master lan1\n");
+        host.plugInto("lan1");
+    }
+
+    public void heal() {
+        servers().stream().filter(BareHost::isOn).forEach(BareHost::reconnect);
+        hosts.lan().configureSwitch("link set test master lan0\n");
+    }
+
+    /// Removes the hosts; see [BareHosts#close()].
+    @Override
+    public void close() {
+        firmware.close();
+        hosts.close();
+    }
+}
