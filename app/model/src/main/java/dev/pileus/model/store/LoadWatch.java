@@ -183,7 +183,7 @@ final class LoadWatch {
     /// report its load.
     ///
     /// @return false if the request has failed because of the member
-    private boolean ping(String name) {
+    boolean ping(String name) {
         var began = holder.time().instant();
         undelivered.remove(name);
         try {
@@ -219,16 +219,14 @@ final class LoadWatch {
     }
 
     /// Returns whether a failed ping counts against the target member; false for a failure between
-    /// the console and the member that forwards its requests.
+    /// the console and the member that forwards its requests. A timeout counts wherever it occurs:
+    /// the member list then hangs too, and nothing else would show the outage.
     private static boolean blamesMember(Trouble trouble) {
         return switch (trouble) {
             case Trouble.Refused(var status, _) -> status != HttpURLConnection.HTTP_NOT_FOUND;
             case Trouble.NoAnswer _, Trouble.NoLeader _ -> true;
-            case Trouble.Unreachable _,
-                    Trouble.NotAServer _,
-                    Trouble.UnknownCertificate _,
-                    Trouble.NotTrusted _ ->
-                    false;
+            case Trouble.Unreachable(var cause, _) -> cause == Trouble.Unreachable.Cause.TIMED_OUT;
+            case Trouble.NotAServer _, Trouble.UnknownCertificate _, Trouble.NotTrusted _ -> false;
         };
     }
 

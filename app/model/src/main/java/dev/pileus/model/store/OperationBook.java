@@ -42,13 +42,22 @@ final class OperationBook {
     ///   newer than the list
     synchronized void listed(List<Operation> operations, Instant asked, Instant at) {
         operations.forEach(operation -> heard(operation, at));
-        var listed = operations.stream().map(Operation::id).collect(Collectors.toSet());
+        var listed = ids(operations);
         expired.retainAll(listed);
-        entries.values()
-                .removeIf(entry ->
-                        !entry.operation.isFinished()
-                                && !listed.contains(entry.operation.id())
-                                && entry.heard.isBefore(asked));
+        entries.values().removeIf(entry -> entry.isOmitted(listed, asked));
+    }
+
+    /// Returns the members with operations that [#listed] would drop.
+    synchronized Set<String> membersOmitted(List<Operation> operations, Instant asked) {
+        var listed = ids(operations);
+        return entries.values().stream()
+                .filter(entry -> entry.isOmitted(listed, asked))
+                .map(entry -> entry.operation.location())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> ids(List<Operation> operations) {
+        return operations.stream().map(Operation::id).collect(Collectors.toSet());
     }
 
     /// Returns the operations, oldest first, after dropping the expired ones.
@@ -90,6 +99,12 @@ final class OperationBook {
                     && later.updatedAt().equals(operation.updatedAt())
                     && later.progress().isEmpty()
                     && !operation.progress().isEmpty();
+        }
+
+        private boolean isOmitted(Set<String> listed, Instant asked) {
+            return !operation.isFinished()
+                    && !listed.contains(operation.id())
+                    && heard.isBefore(asked);
         }
 
         private boolean isOver(Instant limit) {

@@ -39,6 +39,7 @@ final class Readers implements AutoCloseable {
     private final InstanceReader instances;
     private final Map<Part, Repeater> parts = new EnumMap<>(Part.class);
     private final Map<ApiObserver, Repeater> observers = new HashMap<>();
+    private final LoadWatch watch;
     private final Repeater load;
     private final Repeater loadNews;
     private final Repeater direct;
@@ -64,7 +65,7 @@ final class Readers implements AutoCloseable {
                         NEVER,
                         intervals.gap(),
                         () -> holder.change(this::publishMembers));
-        var watch = new LoadWatch(source, holder, members, intervals.loadTimeout(), loadNews::ask);
+        watch = new LoadWatch(source, holder, members, intervals.loadTimeout(), loadNews::ask);
         load = new Repeater("load", intervals.load(), intervals.gap(), watch::ask);
         var asker = new DirectWatch(source, holder, members, intervals.loadTimeout());
         // Republishes the members after each round of direct probes. Reachability depends on the
@@ -175,6 +176,15 @@ final class Readers implements AutoCloseable {
     private Consumer<ClusterImageDraft> readOperations() {
         var asked = holder.time().instant();
         var listed = source.operations();
+        // A list omits the operations of a member that does not answer. Asks that member before
+        // they
+        // are dropped, or it would seem idle, and safe to reboot, until its next ping.
+        for (var member : operations.membersOmitted(listed, asked)) {
+            if (holder.image().member(member).filter(MemberImage::answers).isPresent()
+                    && !watch.ping(member)) {
+                holder.change(this::publishMembers);
+            }
+        }
         operations.listed(listed, asked, holder.time().instant());
         return draft -> draft.operations(operations.operations(holder.time().instant()));
     }

@@ -2,8 +2,10 @@ package dev.pileus.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.store.Trouble.Unreachable.Cause;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -31,5 +33,29 @@ class LoadWatchTest {
             assertThat(holder.image().pending()).contains(UnreadPart.Part.INSTANCES);
             assertThat(reads.await(1, TimeUnit.MINUTES)).isTrue();
         }
+    }
+
+    @Test
+    void endsTheTrustInAMemberWhenItsPingVanishesOnTheWay() {
+        assertThat(answersAfter(new Trouble.NoAnswer("on an open connection"))).isFalse();
+        assertThat(answersAfter(new Trouble.Unreachable(Cause.TIMED_OUT, "on a new one")))
+                .isFalse();
+    }
+
+    @Test
+    void doesNotBlameAMemberWhenTheForwardingOneRefusesTheConnection() {
+        assertThat(answersAfter(new Trouble.Unreachable(Cause.NOTHING_LISTENS, ""))).isTrue();
+    }
+
+    private boolean answersAfter(Trouble ping) {
+        var source = new FakeSource();
+        source.broken.put("ping m2", ping);
+        source.broken.put("resources", ping);
+        var book = new MemberObservations();
+        book.seen(List.of(Images.member("m2")), now);
+        try (var holder = new ClusterImageHolder(() -> now)) {
+            new LoadWatch(source, holder, book, Duration.ofSeconds(3), () -> {}).read("m2", true);
+        }
+        return book.images(now, Duration.ofSeconds(20)).getFirst().answers();
     }
 }
