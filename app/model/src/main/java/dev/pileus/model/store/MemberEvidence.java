@@ -26,7 +26,10 @@ final class MemberEvidence {
     private Optional<Reachability> direct = Optional.empty();
 
     /// Records the member's entry in a member list.
-    void listed(ClusterMember member, Instant at) {
+    ///
+    /// @param sameLeader whether the previous list named the same leader. A new one may list all
+    ///   members as Online until it has missed their heartbeats.
+    void listed(ClusterMember member, boolean sameLeader, Instant at) {
         var before = status;
         status = member.condition();
         direct = Optional.empty();
@@ -36,7 +39,10 @@ final class MemberEvidence {
                     HeartbeatMessage.silentSince(member.message())
                             .orElse(failingSince == null ? at : failingSince);
         } else if (status == MemberStatus.ONLINE && before == MemberStatus.OFFLINE) {
-            answered(at); // a heartbeat has arrived
+            wasOffline = false;
+            if (sameLeader) {
+                answered(at); // a heartbeat has arrived
+            }
         }
     }
 

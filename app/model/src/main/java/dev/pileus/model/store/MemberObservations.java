@@ -37,11 +37,19 @@ final class MemberObservations {
     /// @return whether a member was added or removed, or changed its status
     synchronized boolean seen(List<ClusterMember> now, Instant at) {
         var before = statuses(members);
+        boolean sameLeader = leaders(members).equals(leaders(now));
         members = List.copyOf(now);
         listed = at;
         pages.keySet().retainAll(now.stream().map(ClusterMember::serverName).toList());
-        now.forEach(member -> page(member.serverName()).seen(member, at));
+        now.forEach(member -> page(member.serverName()).seen(member, sameLeader, at));
         return !before.equals(statuses(now));
+    }
+
+    private static List<String> leaders(List<ClusterMember> members) {
+        return members.stream()
+                .filter(ClusterMember::isLeader)
+                .map(ClusterMember::serverName)
+                .toList();
     }
 
     private static Map<String, MemberStatus> statuses(List<ClusterMember> members) {
@@ -177,8 +185,8 @@ final class MemberObservations {
         private Optional<String> named = Optional.empty();
         private Optional<String> otherLeader = Optional.empty();
 
-        private void seen(ClusterMember member, Instant at) {
-            evidence.listed(member, at);
+        private void seen(ClusterMember member, boolean sameLeader, Instant at) {
+            evidence.listed(member, sameLeader, at);
             if (member.condition() == MemberStatus.OFFLINE) {
                 load = null;
             }

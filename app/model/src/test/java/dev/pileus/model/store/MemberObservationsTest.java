@@ -17,10 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberObservationsTest {
     private static final Duration THRESHOLD = Duration.ofSeconds(20);
+    private static final ClusterMember LEADER =
+            Json.mapper()
+                    .convertValue(
+                            Map.of("server_name", "m2", "roles", List.of("database-leader")),
+                            ClusterMember.class);
 
     /// Each event takes five seconds: a status is a member list, `ok`, `fail` and `waits` are
-    /// forwarded requests, `up` and `down` direct connections, and `lost` a list that could not be
-    /// read.
+    /// forwarded requests, `up` and `down` direct connections, `lost` a list that could not be
+    /// read, and `elected` the first list of a new leader, with all members Online.
     @ParameterizedTest
     @CsvSource({
         "Online, ANSWERS, HEARTBEAT",
@@ -42,6 +47,8 @@ class MemberObservationsTest {
         "Offline Evacuated, SILENT, HEARTBEAT",
         "Offline ok, SILENT, HEARTBEAT",
         "Online fail Offline Online, ANSWERS, HEARTBEAT",
+        "Offline elected, UNKNOWN, REQUEST",
+        "Offline elected ok, ANSWERS, HEARTBEAT",
         "Online ok ok ok, UNKNOWN, NONE",
         "Online lost, UNKNOWN, NONE",
         "Offline lost, SILENT, HEARTBEAT",
@@ -60,6 +67,7 @@ class MemberObservationsTest {
                 case "waits" -> book.refusedWhileWaiting("m1", now);
                 case "fail" -> book.failed("m1", now);
                 case "up", "down" -> book.connected("m1", event.equals("up"), now);
+                case "elected" -> book.seen(List.of(member("Online"), LEADER), now);
                 case "lost" -> book.outdate();
                 default -> book.seen(List.of(member(event)), now);
             }
