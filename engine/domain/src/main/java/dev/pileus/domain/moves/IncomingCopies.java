@@ -25,6 +25,7 @@ public final class IncomingCopies {
     private final InstanceVolumes volumes;
     private final VolumeMoves moves;
     private final VolumeDifferences differences;
+    private final Receivers receivers = new Receivers();
 
     public IncomingCopies(
             Database database,
@@ -51,9 +52,10 @@ public final class IncomingCopies {
         }
         // Looks the migration up again under the instance lock: it may have been aborted during the
         // wait.
-        work.alone(
-                expected(part.attempt()).instance(),
-                _ -> store(expected(part.attempt()), part, stream));
+        long instance = expected(part.attempt()).instance();
+        try (var _ = receivers.enter(instance, part.attempt())) {
+            work.alone(instance, _ -> store(expected(part.attempt()), part, stream));
+        }
     }
 
     private void store(InstanceCopy copy, ReceiveFiles part, InputStream stream)
