@@ -48,6 +48,9 @@ public final class BenchMain implements Runnable {
     @Option(names = "--rates", description = "only rates in the first minute, and idle CPU use")
     private boolean rates;
 
+    @Option(names = "--writes", description = "only the mixed writes of --rates")
+    private boolean writes;
+
     @Option(names = "--btrfs", description = "only launches and snapshots of Debian on btrfs")
     private boolean btrfs;
 
@@ -124,12 +127,16 @@ public final class BenchMain implements Runnable {
             out.println(results.ratios(PauseTimes.OURS, PauseTimes.STOCK));
             return;
         }
-        var everything = !starts && !rates && !btrfs && !moves && !restarts && !evacuations;
+        var everything =
+                !starts && !rates && !writes && !btrfs && !moves && !restarts && !evacuations;
         if (everything || starts) {
             repeat("Starts", new Starts(results)::measure, out);
         }
+        var load = new Rates(results, out, Duration.ofSeconds(seconds));
         if (everything || rates) {
-            repeat("Rates", new Rates(results, out, Duration.ofSeconds(seconds))::measure, out);
+            repeat("Rates", load::measure, out);
+        } else if (writes) {
+            repeat("Writes", load::writes, out);
         }
         if (everything || restarts) {
             repeat("Restarts", new RestartTimes(results)::measure, out);

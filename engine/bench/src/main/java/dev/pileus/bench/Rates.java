@@ -1,33 +1,26 @@
 package dev.pileus.bench;
 
-import dev.pileus.api.Json;
-import dev.pileus.api.MemberUpdate;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.bench.Results.Unit;
-import dev.pileus.client.ClientSettings;
-import dev.pileus.client.ServerClient;
+import dev.pileus.bench.WriteLog.Outcome;
 import dev.pileus.testkit.RealCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 
 /// Measures the idle CPU use, the memory and the request rates of three members right after they
-/// have formed a cluster. Idling, writes and reads each get a new cluster, one at a time.
+/// have formed a cluster. Idling, reads and each number of writers get a new cluster, one at a
+/// time.
 ///
 /// @param period how long each cluster is under load
 record Rates(Results results, PrintWriter out, Duration period) {
-    static final String WRITES = "8 clients change the same 3 members";
-    static final String WRITE_COST = "processor time of one such change";
     static final String READS = "GET /1.0, 1 client";
     static final String PARALLEL_READS = "GET /1.0, 8 clients";
     static final String IDLE = "idle member, of a core";
@@ -46,31 +39,48 @@ record Rates(Results results, PrintWriter out, Duration period) {
             results.add(
                     "memory of that member", product.title(), Unit.MEGABYTES, megabytes(cluster));
         }
-        try (var cluster = product.cluster(MEMBERS)) {
-            writes(product.title(), cluster);
-        }
+        writes(product);
         try (var cluster = product.cluster(MEMBERS)) {
             reads(product.title(), cluster);
             idle(product.title(), cluster);
         }
     }
 
-    private void writes(String title, RealCluster cluster) {
-        var socket = cluster.socket(cluster.members().getFirst().name());
-        try (var client = ServerClient.open(ClientSettings.unix(socket))) {
-            var version = client.server().get().environment().serverVersion();
-            out.printf("Measuring %s %s%n", title, version);
-            var before = processorSeconds(cluster);
-            var load = load(cluster, 0, CLIENTS, period, new MemberEdits(client));
-            var used = processorSeconds(cluster) - before;
-            results.add(WRITES, title, Unit.PER_SECOND, load.perSecond());
-            results.add(WRITE_COST, title, Unit.TIME, used / load.served());
-            report(WRITES, load);
+    /// Measures the [WriteMix] with one client and with eight.
+    void writes(MeasuredProduct product) {
+        for (var clients : List.of(1, CLIENTS)) {
+            try (var cluster = product.cluster(MEMBERS)) {
+                writes(product.title(), cluster, clients);
+            }
         }
     }
 
+    private void writes(String title, RealCluster cluster, int clients) {
+        var figure = clients == 1 ? "mixed writes, 1 client" : "mixed writes, 8 clients";
+        var mix = new WriteMix(cluster);
+        var before = processorSeconds(cluster);
+        var load = Load.NONE;
+        for (var turn = 0; turn < MEMBERS; turn++) {
+            load = load.plus(load(cluster, turn, clients, period.dividedBy(MEMBERS), mix::write));
+        }
+        var used = processorSeconds(cluster) - before;
+        results.add(figure, title, Unit.PER_SECOND, load.perSecond());
+        results.add(figure + ": processor time of one", title, Unit.TIME, used / load.served());
+        out.printf(
+                "%s, %s: %d confirmed, %d conflicts, %d errors; %d lost despite an ETag, %d missing"
+                        + " afterwards%n",
+                title,
+                figure,
+                load.served(),
+                mix.log().with(Outcome.CONFLICT).size(),
+                load.refused(),
+                mix.log().lostDespiteEtag(),
+                mix.missing());
+        mix.log().firstError().ifPresent(text -> out.println("The first error: " + text));
+    }
+
     private void reads(String title, RealCluster cluster) {
-        Work get = connection -> connection.send("GET", "/1.0", "") == 200;
+        Work get = (connection, _) -> connection.send("GET", "/1.0", "") == 200;
         var slice = period.dividedBy(2L * TURNS);
         var one = Load.NONE;
         var many = Load.NONE;
@@ -119,10 +129,11 @@ record Rates(Results results, PrintWriter out, Duration period) {
             var running = new ArrayList<Future<Load>>();
             for (var i = 0; i < clients; i++) {
                 var socket = cluster.socket(cluster.members().get((first + i) % MEMBERS).name());
+                var sequence = new Random(first * CLIENTS + i);
                 running.add(
                         threads.submit(() -> {
                             try (var connection = new SocketRequests(socket)) {
-                                return repeat(work, connection, began + time.toNanos());
+                                return repeat(work, connection, sequence, began + time.toNanos());
                             }
                         }));
             }
@@ -139,11 +150,12 @@ record Rates(Results results, PrintWriter out, Duration period) {
         }
     }
 
-    private static Load repeat(Work work, SocketRequests connection, long end) throws IOException {
+    private static Load repeat(Work work, SocketRequests connection, Random sequence, long end)
+            throws IOException {
         var served = 0L;
         var refused = 0L;
         while (System.nanoTime() - end < 0) {
-            if (work.send(connection)) {
+            if (work.send(connection, sequence)) {
                 served++;
             } else {
                 refused++;
@@ -158,8 +170,10 @@ record Rates(Results results, PrintWriter out, Duration period) {
 
     @FunctionalInterface
     private interface Work {
-        /// Sends one request, and returns whether it succeeded.
-        boolean send(SocketRequests connection) throws IOException;
+        /// Reads or writes once, and returns whether it succeeded.
+        ///
+        /// @param sequence the client's random numbers, which are the same in every run
+        boolean send(SocketRequests connection, Random sequence) throws IOException;
     }
 
     private record Load(long served, long refused, long nanos) {
@@ -171,47 +185,6 @@ record Rates(Results results, PrintWriter out, Duration period) {
 
         double perSecond() {
             return served / (nanos / 1e9);
-        }
-    }
-
-    /// Gives a random member a new description, by `PUT` without an ETag.
-    private static final class MemberEdits implements Work {
-        private final ServerClient client;
-        private final List<String> names;
-        private final Map<String, MemberUpdate> current = new ConcurrentHashMap<>();
-
-        MemberEdits(ServerClient client) {
-            this.client = client;
-            load();
-            this.names = List.copyOf(current.keySet());
-        }
-
-        private void load() {
-            client.members()
-                    .list()
-                    .forEach(member -> current.put(member.serverName(), member.writable()));
-        }
-
-        @Override
-        public boolean send(SocketRequests connection) throws IOException {
-            var random = ThreadLocalRandom.current();
-            var name = names.get(random.nextInt(names.size()));
-            var old = Objects.requireNonNull(current.get(name));
-            var edit =
-                    new MemberUpdate(
-                            old.roles(),
-                            old.failureDomain(),
-                            Long.toHexString(random.nextLong()),
-                            old.config(),
-                            old.groups());
-            var body = Json.mapper().writeValueAsString(edit);
-            if (connection.send("PUT", "/1.0/cluster/members/" + name, body) == 200) {
-                return true;
-            }
-            // Reloads the members after a refused edit: a `PUT` must repeat the database roles,
-            // which may change after the cluster has formed.
-            load();
-            return false;
         }
     }
 }

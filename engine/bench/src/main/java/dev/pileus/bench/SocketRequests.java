@@ -1,6 +1,8 @@
 package dev.pileus.bench;
 
+import dev.pileus.api.Json;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,13 +13,12 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
-/// Sends HTTP requests over one connection to a Unix socket, and skips the bodies of the responses.
-/// A client that parses them would take processor time from the servers, and more for the product
-/// with the longer documents.
+/// Sends HTTP requests over one connection to a Unix socket, and parses a response only on demand.
+/// Parsing takes processor time from the servers, and more for the product with the longer
+/// documents.
 final class SocketRequests implements AutoCloseable {
-    private static final String LENGTH = "content-length:";
-
     private final SocketChannel channel;
     private final InputStream in;
     private final OutputStream out;
@@ -28,49 +29,60 @@ final class SocketRequests implements AutoCloseable {
         out = Channels.newOutputStream(channel);
     }
 
-    /// Sends an HTTP request, discards the response body and returns the status code.
+    /// Sends an HTTP request and returns the status code.
     ///
     /// @param body JSON, or empty
     int send(String method, String path, String body) throws IOException {
+        return send(method, path, body, "").status();
+    }
+
+    /// Sends an HTTP request, with `If-Match` unless the ETag is empty.
+    Response send(String method, String path, String body, String etag) throws IOException {
         var request =
                 method
                         + " "
                         + path
                         + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\nContent-Length: "
                         + body.getBytes(StandardCharsets.UTF_8).length
+                        + (etag.isEmpty() ? "" : "\r\nIf-Match: " + etag)
                         + "\r\n\r\n"
                         + body;
         out.write(request.getBytes(StandardCharsets.UTF_8));
-        return skipResponse(in);
+        return response(in);
     }
 
-    /// Reads one response, of a known length or in chunks, and returns its status.
-    static int skipResponse(InputStream in) throws IOException {
+    /// Reads one response, of a known length or in chunks.
+    static Response response(InputStream in) throws IOException {
         var status = Integer.parseInt(line(in).split(" ", 3)[1]);
-        var length = -1L;
+        var length = -1;
+        var etag = "";
         for (var header = line(in); !header.isEmpty(); header = line(in)) {
-            if (header.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
-                length = Long.parseLong(header.substring(LENGTH.length()).strip());
+            var parts = header.split(":", 2);
+            switch (parts[0].toLowerCase(Locale.ROOT)) {
+                case "content-length" -> length = Integer.parseInt(parts[1].strip());
+                case "etag" -> etag = parts[1].strip();
+                default -> {}
             }
         }
+        var body = new ByteArrayOutputStream();
         if (length >= 0) {
-            skip(in, length);
-            return status;
+            body.write(bytes(in, length));
+        } else {
+            do {
+                length = Integer.parseInt(line(in), 16);
+                body.write(bytes(in, length));
+                line(in);
+            } while (length > 0);
         }
-        do {
-            length = Long.parseLong(line(in), 16);
-            skip(in, length);
-            line(in);
-        } while (length > 0);
-        return status;
+        return new Response(status, etag, body.toString(StandardCharsets.UTF_8));
     }
 
-    /// Discards `length` bytes by reading them, since `InputStream.skip` would try to seek in the
-    /// socket channel.
-    private static void skip(InputStream in, long length) throws IOException {
-        if (in.readNBytes(Math.toIntExact(length)).length < length) {
+    private static byte[] bytes(InputStream in, int length) throws IOException {
+        var bytes = in.readNBytes(length);
+        if (bytes.length < length) {
             throw new EOFException("the server closed the connection");
         }
+        return bytes;
     }
 
     private static String line(InputStream in) throws IOException {
@@ -87,5 +99,11 @@ final class SocketRequests implements AutoCloseable {
     @Override
     public void close() throws IOException {
         channel.close();
+    }
+
+    record Response(int status, String etag, String text) {
+        JsonNode metadata() {
+            return Json.mapper().readTree(text).path("metadata");
+        }
     }
 }
