@@ -34,11 +34,6 @@ public record Revision(String table, long id, long number) {
         return guarded("UPDATE %s SET revision = revision + 1".formatted(table));
     }
 
-    /// Returns a batch that increments the revision, and conflicts only if the row is gone.
-    public Batch overwrite() {
-        return Batch.one("UPDATE " + table + " SET revision = revision + 1 WHERE id = ?", id);
-    }
-
     /// Returns a batch like [#next] that also sets columns.
     ///
     /// @param assignments SQL such as `name = ?`

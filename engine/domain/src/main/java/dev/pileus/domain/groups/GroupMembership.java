@@ -57,11 +57,6 @@ public final class GroupMembership {
         return batch.build();
     }
 
-    /// Returns a guard that makes its batch conflict unless the member is in exactly these groups.
-    public static Batch unchanged(long member, List<String> groups) {
-        return GroupsRepository.requireExactly(member, groups);
-    }
-
     /// Returns a batch that adds a new member to the default group.
     public static Batch welcome(long member) {
         return GroupsRepository.enter(Group.DEFAULT, member);

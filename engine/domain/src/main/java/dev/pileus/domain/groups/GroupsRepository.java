@@ -102,27 +102,6 @@ final class GroupsRepository {
                 group.name());
     }
 
-    static Batch requireExactly(long member, List<String> groups) {
-        var batch = Batch.builder();
-        for (var group : groups) {
-            batch.one(
-                    """
-                    UPDATE nodes_cluster_groups SET node_id = node_id
-                    WHERE node_id = ? AND group_id = (SELECT id FROM cluster_groups WHERE name = ?)\
-                    """,
-                    member,
-                    group);
-        }
-        return batch.one(
-                        """
-                        UPDATE nodes SET revision = revision WHERE id = ?
-                        AND (SELECT count(*) FROM nodes_cluster_groups WHERE node_id = nodes.id) = ?\
-                        """,
-                        member,
-                        groups.size())
-                .build();
-    }
-
     static Batch enter(String group, long member) {
         return Batch.one(
                 """

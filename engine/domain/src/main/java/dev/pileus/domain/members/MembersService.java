@@ -16,7 +16,6 @@ import dev.pileus.domain.options.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -97,25 +96,6 @@ public final class MembersService {
     ///   again after a concurrent write
     /// @throws ApiException 400 if a value is invalid, 404 if there is no such member
     public void update(String name, Function<ClusterMember, MemberUpdate> change) {
-        update(name, change, (revision, _) -> revision.next());
-    }
-
-    /// Works as [#update] for new fields that do not depend on the present ones, as in a `PUT`
-    /// without an ETag. Concurrent replacements conflict only over groups, which are written as a
-    /// difference.
-    public void replace(String name, Function<ClusterMember, MemberUpdate> change) {
-        update(
-                name,
-                change,
-                (revision, member) ->
-                        GroupMembership.unchanged(member.id(), member.groups())
-                                .and(revision.overwrite()));
-    }
-
-    private void update(
-            String name,
-            Function<ClusterMember, MemberUpdate> change,
-            BiFunction<Revision, Member, Batch> guard) {
         // Reads the database roles and the offline threshold before the transaction, which must not
         // block.
         var roles = databaseRoles.get();
@@ -126,7 +106,7 @@ public final class MembersService {
             var member = MembersReader.known(accepted(upgrade), name);
             var current = new MemberView(upgrade, roles, liveness, threshold).shown(member);
             var wanted = change.apply(current);
-            return revision.map(read -> guard.apply(read, member))
+            return revision.map(Revision::next)
                     .orElse(Batch.empty())
                     .and(batch(reader, member, current, wanted));
         });

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,40 +94,6 @@ class MembersServiceTest {
     }
 
     @Test
-    void aReplacementOverwritesAConcurrentChangeAtItsFirstAttempt() {
-        var wanted = with(members.get("m1"), "user.a");
-        var attempts = new AtomicInteger();
-
-        members.replace(
-                "m1",
-                _ -> {
-                    attempts.incrementAndGet();
-                    members.update("m1", seen -> with(seen, "user.b"));
-                    return wanted;
-                });
-
-        assertThat(attempts).hasValue(1);
-        assertThat(members.get("m1").config()).containsOnlyKeys("user.a");
-    }
-
-    @Test
-    void aChangeIsMadeAgainAfterAConcurrentReplacement() {
-        var replacement = with(members.get("m1"), "user.b");
-        var other = new AtomicBoolean();
-
-        members.update(
-                "m1",
-                present -> {
-                    if (!other.getAndSet(true)) {
-                        members.replace("m1", _ -> replacement);
-                    }
-                    return with(present, "user.a");
-                });
-
-        assertThat(members.get("m1").config()).containsOnlyKeys("user.a", "user.b");
-    }
-
-    @Test
     void aReplacementAlsoReplacesGroupsThatChangedMeanwhile() {
         cluster.database.write(
                 Batch.run("INSERT INTO cluster_groups (name, description) VALUES ('web', '')"));
@@ -136,7 +101,7 @@ class MembersServiceTest {
 
         for (var groups : List.of(List.of("web"), List.of("default", "web"))) {
             var other = new AtomicBoolean();
-            members.replace(
+            members.update(
                     "m1",
                     _ -> {
                         if (!other.getAndSet(true)) {

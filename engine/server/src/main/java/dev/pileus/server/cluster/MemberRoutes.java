@@ -16,7 +16,6 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Serves `/1.0/cluster/members`: lists, edits, evacuates and removes members, and issues join
@@ -83,12 +82,7 @@ public final class MemberRoutes implements Routes {
 
     private ApiResponse update(Request request) {
         var edit = request.edit(MemberUpdate.class);
-        Function<ClusterMember, MemberUpdate> change = found -> edit.apply(found.writable());
-        if (request.method().equals("PUT") && request.header("If-Match").isEmpty()) {
-            members.replace(request.parameter("name"), change);
-        } else {
-            members.update(request.parameter("name"), change);
-        }
+        members.update(request.parameter("name"), found -> edit.apply(found.writable()));
         return ApiResponse.done();
     }
 
