@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/// Measures `pileus backup run` beside a loop over `incus export`, on two members of Incus, through
-/// the unix socket and HTTPS. A quarter of the data is random, and the rest is zeros.
+/// Measures `pileus backup run` beside parallel runs of `incus export`, on two members of Incus,
+/// through the unix socket and HTTPS. A quarter of the data is random, and the rest is zeros.
 ///
 /// @param instances how many stopped containers share the data
 record BackupTimes(int instances, String compression, PrintWriter out) {
@@ -81,17 +81,19 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
             throws IOException {
         var exports = Files.createDirectory(stock.folder().resolve("exports"));
         long began = System.nanoTime();
-        for (int index = 0; index < instances; index++) {
-            stock.incus(
-                            "export",
-                            remote + ":c" + index,
-                            exports + "/" + index,
-                            "-q",
-                            "--compression=" + compression)
-                    .within(LIMIT)
-                    .output();
-        }
-        double loop = (System.nanoTime() - began) / 1e9;
+        Contender.inParallel(
+                instances,
+                instances,
+                number ->
+                        stock.incus(
+                                        "export",
+                                        remote + ":c" + (number - 1),
+                                        exports + "/" + number,
+                                        "-q",
+                                        "--compression=" + compression)
+                                .within(LIMIT)
+                                .output());
+        double export = (System.nanoTime() - began) / 1e9;
         Command.of("rm", "-r", exports.toString()).output();
         began = System.nanoTime();
         double peak = backUp(stock.folder(), target, "--compression=" + compression);
@@ -102,9 +104,9 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
                 megabytes,
                 compression,
                 target.substring(0, target.indexOf(':')),
-                loop,
+                export,
                 backup,
-                backup / loop,
+                backup / export,
                 peak);
     }
 

@@ -108,7 +108,12 @@ final class Contender implements AutoCloseable {
     }
 
     private static void all(int count, IntConsumer deed) {
-        try (var hands = Executors.newFixedThreadPool(HANDS)) {
+        inParallel(HANDS, count, deed);
+    }
+
+    /// Runs a task for the numbers from 1 to `count`, and waits for all of them.
+    static void inParallel(int threads, int count, IntConsumer deed) {
+        try (var hands = Executors.newFixedThreadPool(threads)) {
             List<Future<?>> deeds = new ArrayList<>();
             for (int i = 1; i <= count; i++) {
                 var number = i;

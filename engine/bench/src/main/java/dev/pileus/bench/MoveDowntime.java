@@ -1,6 +1,5 @@
 package dev.pileus.bench;
 
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.testkit.Command.CommandFailedException;
@@ -16,9 +15,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Measures the downtime of a Debian container while it is moved back and forth between two
-/// members' btrfs pools. Compares the Pileus engine with both methods of Incus: stop, move and
-/// start, which its evacuation does by default, and `move --refresh`. Only one product runs at a
-/// time.
+/// members' btrfs pools. Both products use `move --refresh`, which is Incus' way with the least
+/// downtime. Only one product runs at a time.
 record MoveDowntime(Results results, PrintWriter out) {
     private static final String POOL = "fast";
     private static final String GUEST = "debian";
@@ -52,17 +50,6 @@ record MoveDowntime(Results results, PrintWriter out) {
             systemctl enable --quiet --now marks\
             """;
 
-    private enum Way {
-        EVACUATION("as an evacuation moves it"),
-        REFRESH("with move --refresh");
-
-        private final String words;
-
-        Way(String words) {
-            this.words = words;
-        }
-    }
-
     /// The downtime of a container during one move.
     ///
     /// @param stopped from the end of the old init process to the start of the new one
@@ -77,7 +64,7 @@ record MoveDowntime(Results results, PrintWriter out) {
         for (var product : products.stream().filter(one -> one != MeasuredProduct.LXD).toList()) {
             try (var contender = Contender.start(product)) {
                 prepare(contender.cluster());
-                measure(contender, product, rounds);
+                measure(contender, rounds);
             } catch (IllegalStateException | CommandFailedException missing) {
                 out.printf("%s is left out: %s%n", product.title(), missing.getMessage());
             }
@@ -95,26 +82,17 @@ record MoveDowntime(Results results, PrintWriter out) {
         afterBoot(cluster, SERVICE);
     }
 
-    private void measure(Contender contender, MeasuredProduct product, int rounds) {
-        // Measures only `move --refresh` on Pileus, since its evacuation moves instances by that
-        // method.
-        var alike = product == MeasuredProduct.PILEUS;
-        for (var round = 0; round < WARM_UP_MOVES; round++) {
-            move(contender, alike ? Way.REFRESH : Way.EVACUATION);
-        }
-        for (var round = 0; round < rounds; round++) {
-            var first = move(contender, alike ? Way.REFRESH : Way.EVACUATION);
-            add(contender, Way.EVACUATION, first);
-            add(contender, Way.REFRESH, alike ? first : move(contender, Way.REFRESH));
+    private void measure(Contender contender, int rounds) {
+        for (var round = -WARM_UP_MOVES; round < rounds; round++) {
+            var downtime = move(contender);
+            if (round >= 0) {
+                results.add("Debian is stopped in a move", contender.title(), downtime.stopped());
+                results.add("its service is down", contender.title(), downtime.service());
+            }
         }
     }
 
-    private void add(Contender contender, Way way, Downtime downtime) {
-        results.add("Debian is stopped, " + way.words, contender.title(), downtime.stopped());
-        results.add("its service is down, " + way.words, contender.title(), downtime.service());
-    }
-
-    private Downtime move(Contender contender, Way way) {
+    private Downtime move(Contender contender) {
         contender.cluster().client("exec", GUEST, "--", "sleep", "" + UPTIME.toSeconds());
         var instances = contender.client().instances();
         var target = instances.get(PROJECT, GUEST).value().location().equals("m1") ? "m2" : "m1";
@@ -122,30 +100,9 @@ record MoveDowntime(Results results, PrintWriter out) {
         var ended =
                 CompletableFuture.supplyAsync(
                         () -> ticksAtEnd(oldInit), Thread::startVirtualThread);
-        switch (way) {
-            case REFRESH ->
-                    contender
-                            .cluster()
-                            .client(
-                                    "move",
-                                    GUEST,
-                                    "--target",
-                                    target,
-                                    "--stateless",
-                                    "--refresh",
-                                    "-q");
-            case EVACUATION -> {
-                contender.finish(
-                        instances.change(
-                                PROJECT, GUEST, new InstanceStateChange("stop", -1, false, false)));
-                contender.finish(instances.move(PROJECT, GUEST, target, false));
-                contender.finish(
-                        instances.change(
-                                PROJECT,
-                                GUEST,
-                                new InstanceStateChange("start", -1, false, false)));
-            }
-        }
+        contender
+                .cluster()
+                .client("move", GUEST, "--target", target, "--stateless", "--refresh", "-q");
         var stopped = TICK.multipliedBy(ticksAtStart(process(contender)) - ended.join());
         var marks =
                 afterBoot(contender.cluster(), "tail -n 2 /marks")
@@ -154,12 +111,8 @@ record MoveDowntime(Results results, PrintWriter out) {
                         .toList();
         var downtime = new Downtime(stopped, Duration.ofNanos(marks.getLast() - marks.getFirst()));
         out.printf(
-                "Move to %s: %s, %s: stopped %d ms, service down %d ms%n",
-                target,
-                contender.title(),
-                way.words,
-                stopped.toMillis(),
-                downtime.service().toMillis());
+                "Move to %s: %s: stopped %d ms, service down %d ms%n",
+                target, contender.title(), stopped.toMillis(), downtime.service().toMillis());
         return downtime;
     }
 

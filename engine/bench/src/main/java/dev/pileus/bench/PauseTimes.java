@@ -21,7 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Measures how long `pileus backup run --consistency pause` freezes a container that writes to its
-/// root and to a volume, beside the stock commands. The server's own events time both.
+/// root and to a volume, beside the stock commands, which take both snapshots at once. The server's
+/// own events time both.
 record PauseTimes(Results results, int rounds, PrintWriter out) {
     static final String OURS = "Pileus";
     static final String STOCK = "stock commands";
@@ -48,6 +49,10 @@ record PauseTimes(Results results, int rounds, PrintWriter out) {
         Command.of("sh", "-c", "rm %s; sync".formatted(data)).output();
         workload.startWriting();
         var title = "pause on %s, %d MB".formatted(pool, megabytes);
+        var snapshots =
+                List.of(
+                        "snapshot create db bench",
+                        "storage volume snapshot create " + volume + " bench");
         for (int round = 1; round <= rounds; round++) {
             var ours = frozen(cluster, () -> backUp(cluster));
             var stock =
@@ -55,10 +60,8 @@ record PauseTimes(Results results, int rounds, PrintWriter out) {
                             cluster,
                             () -> {
                                 client(cluster, "pause db");
-                                client(cluster, "snapshot create db bench");
-                                client(
-                                        cluster,
-                                        "storage volume snapshot create " + volume + " bench");
+                                Contender.inParallel(
+                                        2, 2, number -> client(cluster, snapshots.get(number - 1)));
                                 client(cluster, "resume db");
                             });
             client(cluster, "snapshot delete db bench");
