@@ -44,9 +44,10 @@ record ReplicaStatus(
         var leader = SubmissionCodec.optional(in.number());
         var newest = in.small();
         var membership = GroupConfiguration.decode(in);
-        // Uses the membership's index as the applied index if the message lacks that field, as it
-        // does from members that run the older build of commit 88053788.
-        var applied = in.hasMore() ? in.number() : membership.index();
+        // Members of build 88053788 report no applied index. One that has a leader will apply its
+        // membership; one without may never do so, and must not be waited for.
+        var assumed = leader.isPresent() ? membership.index() : -1;
+        var applied = in.hasMore() ? in.number() : assumed;
         return new ReplicaStatus(leads, settled, leader, membership, newest, applied);
     }
 }

@@ -20,10 +20,17 @@ class ReplicaStatusTest {
     }
 
     @Test
-    void readsTheStatusOfAReleaseWithoutTheAppliedIndex() {
-        var bytes = status(40, 39).encode();
+    void waitsForAReleaseWithoutTheAppliedIndexOnlyIfThatHasALeader() {
+        var voters = status(40, 39).membership();
+        var led = new ReplicaStatus(false, true, OptionalLong.of(2), voters, 1, 39);
 
-        assertThat(sent(Arrays.copyOf(bytes, bytes.length - 1)).catchUpIndex()).isEqualTo(40);
+        assertThat(sentByOldRelease(led).catchUpIndex()).isEqualTo(40);
+        assertThat(sentByOldRelease(status(40, 39)).catchUpIndex()).isNegative();
+    }
+
+    private static ReplicaStatus sentByOldRelease(ReplicaStatus status) {
+        var bytes = status.encode();
+        return sent(Arrays.copyOf(bytes, bytes.length - 1));
     }
 
     private static ReplicaStatus status(long membership, long applied) {
