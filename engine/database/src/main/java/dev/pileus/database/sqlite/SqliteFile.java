@@ -93,20 +93,23 @@ public final class SqliteFile implements AutoCloseable {
         try {
             reading.limit().begin(longest);
             connection.setAutoCommit(false);
-            var result =
-                    query.ask(
-                            (sql, arguments) -> Statements.select(reading.cache(), sql, arguments));
-            connection.rollback();
-            giveBack(reading);
-            return result;
+            try {
+                return query.ask(
+                        (sql, arguments) -> Statements.select(reading.cache(), sql, arguments));
+            } catch (DatabaseException e) {
+                // Discards the connection, whatever state a failed statement left. A refusal by the
+                // query's own code keeps it, since a new one must read the whole schema.
+                SqliteConnections.close(connection);
+                throw e;
+            } finally {
+                if (!connection.isClosed()) {
+                    connection.rollback();
+                    giveBack(reading);
+                }
+            }
         } catch (SQLException e) {
             SqliteConnections.close(connection);
             throw new DatabaseException("cannot read " + path + ": " + e.getMessage(), e);
-        } catch (RuntimeException e) {
-            // Discards the connection: closing it ends its transaction, whatever state the query
-            // left.
-            SqliteConnections.close(connection);
-            throw e;
         }
     }
 

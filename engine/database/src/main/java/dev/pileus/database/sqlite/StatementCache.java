@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The most recently used prepared statements of one connection. SQLite compiles them again after a
 /// change of the schema, and closing the connection releases them. Not thread-safe.
 final class StatementCache {
-    private static final int CAPACITY = 64;
+    private static final int CAPACITY = 128;
     private static final int MAX_SQL_LENGTH = 4096;
 
     /// Matches the SQL statements that may be cached. Others, such as pragmas, may take effect when
@@ -52,15 +52,19 @@ final class StatementCache {
                 throw e;
             }
         }
-        release(sql, statement);
+        if (cached != null || isReusable(sql)) {
+            keep(sql, statement);
+        } else {
+            statement.close();
+        }
         return result;
     }
 
-    private void release(String sql, PreparedStatement statement) throws SQLException {
-        if (sql.length() > MAX_SQL_LENGTH || !REUSABLE.matcher(sql).lookingAt()) {
-            statement.close();
-            return;
-        }
+    private static boolean isReusable(String sql) {
+        return sql.length() <= MAX_SQL_LENGTH && REUSABLE.matcher(sql).lookingAt();
+    }
+
+    private void keep(String sql, PreparedStatement statement) throws SQLException {
         statement.clearParameters();
         idle.put(sql, statement);
         if (idle.size() > CAPACITY) {

@@ -7,6 +7,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,21 @@ class SqliteFileTest {
     @Test
     void rollsBackAScriptIfTheBookkeepingFails() {
         assertRolledBack(file -> file.script("DELETE FROM notes;", FAILING));
+    }
+
+    @Test
+    void aQueryThatThrowsLeavesNoOldSnapshotToTheNextOne() {
+        try (var file = SqliteFile.open(folder.resolve("test.db"))) {
+            file.script("CREATE TABLE notes (note TEXT);", Batch.empty());
+
+            assertThatThrownBy(() ->
+                            file.read(reader ->
+                                    reader.select("SELECT * FROM notes").first().orElseThrow()))
+                    .isInstanceOf(NoSuchElementException.class);
+            file.apply(List.of(Batch.one("INSERT INTO notes VALUES ('new')")), _ -> Batch.empty());
+
+            assertThat(file.ask("SELECT note FROM notes").only().text("note")).isEqualTo("new");
+        }
     }
 
     private void assertRolledBack(Consumer<SqliteFile> write) {
