@@ -11,12 +11,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// A live view of the Raft group as the local Ratis server knows it. Most methods return an empty
 /// value or false while the server has no division for the group.
@@ -44,12 +47,28 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
             return Optional.of(
                     new Leadership(
                             term,
-                            present.getRaftLog().getLastCommittedIndex(),
+                            committed(present.getRaftLog()),
                             members(configuration.getCurrentPeers()),
                             members(configuration.getPreviousPeers())));
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException closed) {
             return Optional.empty();
         }
+    }
+
+    /// Returns the commit index, less the final entries that only record a commit index. Followers
+    /// learn of their commit late, and a read need not wait for them.
+    private static long committed(RaftLog log) {
+        var index = log.getLastCommittedIndex();
+        while (index > log.getStartIndex() && isMetadata(log.getEntries(index, index + 1))) {
+            index--;
+        }
+        return index;
+    }
+
+    private static boolean isMetadata(LogEntryHeader @Nullable [] entries) {
+        return entries != null
+                && entries.length == 1
+                && entries[0].getLogEntryBodyCase() == LogEntryBodyCase.METADATAENTRY;
     }
 
     private static Set<Long> members(Collection<RaftPeer> peers) {
@@ -197,7 +216,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
 
     /// The leader's term, commit index and voters at one instant.
     ///
-    /// @param committed the commit index
+    /// @param committed the index of the last committed entry that a read must see
     /// @param present the voters of the current membership
     /// @param previous the voters before the membership change in progress; otherwise empty
     record Leadership(long term, long committed, Set<Long> present, Set<Long> previous) {

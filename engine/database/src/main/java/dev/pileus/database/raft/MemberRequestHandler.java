@@ -120,7 +120,7 @@ final class MemberRequestHandler implements RequestHandler {
         }
         var submission = LeaderClient.perform(local, from, kind, content, TIMEOUT);
         if (submission instanceof Submission.Done done && !hasApplied(kind, content, done)) {
-            local.node().hurry(from);
+            local.node().hurry(from, done.index());
         }
         return SubmissionCodec.encode(submission, local.node().view().leader());
     }

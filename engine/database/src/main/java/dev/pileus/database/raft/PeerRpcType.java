@@ -1,6 +1,7 @@
 package dev.pileus.database.raft;
 
 import dev.pileus.database.raft.ratis.VoteResponder;
+import dev.pileus.database.raft.ratis.internal.AppenderSignal;
 import dev.pileus.database.raft.wire.ChannelClients;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,16 +71,16 @@ final class PeerRpcType implements RpcType {
     /// The leader's log appenders, by follower. A follower learns of a commit only with the next
     /// message, so a heartbeat is triggered at once for a follower that is waiting for one.
     static final class Appenders {
-        private final Map<RaftPeerId, LogAppender> byFollower = new ConcurrentHashMap<>();
+        private final Map<RaftPeerId, AppenderSignal> byFollower = new ConcurrentHashMap<>();
 
         void add(LogAppender appender) {
-            byFollower.put(appender.getFollowerId(), appender);
+            byFollower.put(appender.getFollowerId(), AppenderSignal.install(appender));
         }
 
-        void hurry(long member) {
-            var appender = byFollower.get(RaftPeerId.valueOf(Long.toString(member)));
-            if (appender != null && appender.isRunning()) {
-                appender.triggerHeartbeat();
+        void hurry(long member, long committed) {
+            var signal = byFollower.get(RaftPeerId.valueOf(Long.toString(member)));
+            if (signal != null) {
+                signal.report(committed);
             }
         }
     }

@@ -204,9 +204,9 @@ final class RaftNode implements AutoCloseable {
         await(server.transferLeadershipAsync(request), timeout.plusSeconds(1));
     }
 
-    /// Sends a follower an immediate heartbeat, which carries the commit index.
-    void hurry(long member) {
-        appenders.hurry(member);
+    /// Tells a follower at once that the log is committed up to an index, unless it knows that.
+    void hurry(long member, long committed) {
+        appenders.hurry(member, committed);
     }
 
     /// Replaces the Raft server with a new one that starts in the role assigned by the membership.
