@@ -33,7 +33,7 @@ public final class LostOperations implements AutoCloseable {
     private final InstantSource time;
     private final ChangeSubscription subscription;
 
-    /// The other members' operations as of the previous check, by ID.
+    /// The other members' running operations as of the previous check, by ID.
     private final Map<String, StoredOperation> noted = new HashMap<>();
 
     /// The IDs of the operations whose final event clients have been sent.
@@ -84,11 +84,12 @@ public final class LostOperations implements AutoCloseable {
     /// Publishes a failure for each operation that vanished without a final event or whose member
     /// is offline.
     ///
-    /// @return whether other members still have operations, so that another check is needed
+    /// @return whether other members still have running operations, so that another check is needed
     public synchronized boolean publishLost() {
         var now = new HashMap<String, StoredOperation>();
-        for (var task : database.read(OperationsRepository::tasks)) {
-            if (!task.member().equals(here.name()) && !own.contains(task.id())) {
+        Predicate<String> isOpen = id -> !own.contains(id) && !ended.contains(id);
+        for (var task : database.read(reader -> OperationsRepository.tasks(reader, isOpen))) {
+            if (!task.member().equals(here.name())) {
                 now.put(task.id(), task);
             }
         }
@@ -99,8 +100,9 @@ public final class LostOperations implements AutoCloseable {
                         tellLost(
                                 task,
                                 "Cluster member \"%s\" was restarted, has left, or was out of reach: whether this was done is not known"));
+        var online = new HashMap<String, Boolean>();
         now.values().stream()
-                .filter(task -> !isOnline.test(task.member()))
+                .filter(task -> !online.computeIfAbsent(task.member(), isOnline::test))
                 .forEach(task ->
                         tellLost(
                                 task,

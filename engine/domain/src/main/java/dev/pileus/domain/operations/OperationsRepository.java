@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
@@ -93,9 +94,12 @@ final class OperationsRepository {
     }
 
     /// Returns all members' running and recently finished operations, except tokens.
-    static List<StoredOperation> tasks(Reader reader) {
-        return reader.select(TASKS)
-                .list(row ->
+    ///
+    /// @param wanted selects them by ID
+    static List<StoredOperation> tasks(Reader reader, Predicate<String> wanted) {
+        return reader.select(TASKS).stream()
+                .filter(row -> wanted.test(row.text("uuid")))
+                .map(row ->
                         new StoredOperation(
                                 row.text("uuid"),
                                 row.text("member"),
@@ -105,7 +109,8 @@ final class OperationsRepository {
                                         : OperationClass.TASK,
                                 row.text("type"),
                                 Instant.parse(row.text("created_at")),
-                                Json.mapper().readValue(row.text("resources"), RESOURCES)));
+                                Json.mapper().readValue(row.text("resources"), RESOURCES)))
+                .toList();
     }
 
     /// Returns the name of the member that owns the operation.

@@ -2,9 +2,12 @@ package dev.pileus.domain.operations;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.Decision;
+import dev.pileus.database.WriteOutcome;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
@@ -37,6 +40,9 @@ public final class OperationsService implements AutoCloseable {
     /// How long a finished operation can still be queried.
     public static final Duration RETENTION = Duration.ofSeconds(5);
 
+    /// How long the row of an expired operation waits for others, to be deleted in one write.
+    private static final Duration GATHERING = Duration.ofMillis(500);
+
     /// The maximum number of running operations per restricted client.
     private static final int GUESTS_TASKS = 64;
 
@@ -49,6 +55,10 @@ public final class OperationsService implements AutoCloseable {
     private final Supplier<UUID> ids;
     private final TokenOperations tokens;
     private final RunningTasks runs = new RunningTasks();
+
+    /// When the rows of finished operations expire, by operation ID.
+    private final Map<String, Deadline> retained = new ConcurrentHashMap<>();
+
     private volatile boolean draining;
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(
@@ -90,7 +100,7 @@ public final class OperationsService implements AutoCloseable {
                         ids.get().toString(), task, caller, here.name(), time, this::publish);
         var noted =
                 OperationsRepository.note(here.id(), run.id(), task, run.snapshot().createdAt());
-        database.change(reader -> noted);
+        store(noted);
         forgetOld();
         runs.add(run);
         publish(run);
@@ -99,6 +109,14 @@ public final class OperationsService implements AutoCloseable {
         run.runsOn(worker);
         worker.start();
         return run.snapshot();
+    }
+
+    /// Writes a batch that depends on no read, and so needs no check for the newest state.
+    private void store(Batch batch) {
+        var outcome = database.write(batch);
+        if (!(outcome instanceof WriteOutcome.Applied)) {
+            throw new DatabaseException("cannot record an operation: " + outcome);
+        }
     }
 
     /// Limits a caller's operations, since each waiting one keeps its request body in memory.
@@ -158,23 +176,38 @@ public final class OperationsService implements AutoCloseable {
     /// Schedules the deletion of a finished operation's database row after the retention time;
     /// until then other members need it to find the operation.
     private void forgetLater(RunningTask run) {
+        retained.put(run.id(), Deadline.in(RETENTION));
         try {
             var _ =
                     clock.schedule(
-                            () -> Thread.ofVirtual().start(() -> forget(run)),
-                            RETENTION.toMillis(),
+                            () -> forgetWithExpired(run.id()),
+                            RETENTION.plus(GATHERING).toMillis(),
                             TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
             LOG.debug("Operation {} is forgotten at the next start", run.id());
         }
     }
 
-    private void forget(RunningTask run) {
+    /// Deletes an operation's row, unless that is done, and in the same write all expired ones.
+    private void forgetWithExpired(String id) {
+        if (!retained.containsKey(id)) {
+            return;
+        }
+        var batch = Batch.builder();
+        retained.forEach((other, end) -> {
+            if (end.passed()) {
+                retained.remove(other);
+                batch.add(OperationsRepository.forget(other));
+            }
+        });
+        Thread.ofVirtual().start(() -> forget(batch.build()));
+    }
+
+    private void forget(Batch batch) {
         try {
-            database.change(reader -> OperationsRepository.forget(run.id()));
+            store(batch);
         } catch (DatabaseException e) {
-            // Only logs the failure: the operation's row is deleted at the next daemon start.
-            LOG.warn("Cannot forget operation {}: {}", run.id(), e.getMessage());
+            LOG.warn("Finished operations are forgotten at the next start: {}", e.getMessage());
         }
     }
 

@@ -221,8 +221,10 @@ class OperationsServiceTest {
         var running = operations.start(BackgroundTask.of("Noted", progress -> release.await()));
         assertThat(operations.memberOf(running.id())).contains("none");
         assertThat(operations.busyMembers()).containsExactly("none");
+        operations.start(BackgroundTask.of("Ends with it", progress -> release.await()));
         release.countDown();
         await().untilAsserted(() -> assertThat(operations.memberOf(running.id())).isEmpty());
+        await().untilAsserted(() -> assertThat(operations.busyMembers()).isEmpty());
     }
 
     @Test

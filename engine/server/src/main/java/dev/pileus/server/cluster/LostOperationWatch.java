@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import dev.pileus.base.internal.Retry;
 import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;
@@ -13,6 +14,10 @@ import java.util.Set;
 /// other members have operations, since a member going offline does not change that table.
 public final class LostOperationWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /// The least time between two checks, each of which reads the whole table; shorter than a
+    /// member's restart, which deletes its rows.
+    private static final Duration SPACING = Duration.ofMillis(250);
 
     private final LostOperations operations;
     private final CoalescingTask task;
@@ -39,6 +44,7 @@ public final class LostOperationWatch implements AutoCloseable {
         } catch (DatabaseException e) {
             task.askAfter(PAUSE);
         }
+        Retry.pause(SPACING);
     }
 
     @Override
