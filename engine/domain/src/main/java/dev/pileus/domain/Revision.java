@@ -2,6 +2,7 @@ package dev.pileus.domain;
 
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import dev.pileus.database.Statement;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,9 +25,14 @@ public record Revision(String table, long id, long number) {
     }
 
     /// Returns a batch that conflicts if the row has changed. It does not increment the revision,
-    /// so several such batches can succeed concurrently.
+    /// so several such batches can succeed concurrently, and it notifies no listener of the table.
     public Batch unchanged() {
-        return guarded("UPDATE %s SET revision = revision".formatted(table));
+        // Matches no row unless the revision differs, and then the default project at least.
+        var sql =
+                "UPDATE projects SET revision = revision WHERE NOT EXISTS (SELECT 1 FROM "
+                        + table
+                        + " WHERE id = ? AND revision = ?)";
+        return Batch.of(Statement.of(sql, id, number).expecting(0));
     }
 
     /// Returns a batch that increments the revision, and conflicts if the row has changed.

@@ -8,6 +8,7 @@ import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.Revision;
 import dev.pileus.domain.TestDatabase;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,19 @@ class SharedTablesTest {
 
         assertThat(database.write(CONFIG.insert(row, Map.of("a", "1"))))
                 .isInstanceOf(WriteOutcome.Overtaken.class);
+    }
+
+    @Test
+    void aGuardChangesNoRowAndConflictsAfterAnUpdateOrADeletion() {
+        var old = database.read(reader -> Revision.of(reader, "nodes", "name", "m2")).orElseThrow();
+        assertThat(database.write(old.unchanged())).isEqualTo(new WriteOutcome.Applied(List.of(0)));
+
+        database.change(_ -> old.next());
+        assertThat(database.write(old.unchanged())).isInstanceOf(WriteOutcome.Overtaken.class);
+
+        var now = new Revision("nodes", old.id(), old.number() + 1);
+        database.change(_ -> now.unchanged().and(now.delete()));
+        assertThat(database.write(now.unchanged())).isInstanceOf(WriteOutcome.Overtaken.class);
     }
 
     @Test
