@@ -25,6 +25,11 @@ public final class Instances {
         return InstancesRepository.in(reader, project);
     }
 
+    /// Returns a project's instances that use the profile with this row ID, sorted by name.
+    public static List<StoredInstance> using(Reader reader, StoredProject project, long profile) {
+        return InstancesRepository.using(reader, project.id(), profile);
+    }
+
     /// Returns the instances on the member with this ID.
     public static List<StoredInstance> on(Reader reader, long member) {
         return InstancesRepository.on(reader, member);

@@ -40,6 +40,15 @@ public final class InstancesRepository {
         return load(reader, "project_id = (SELECT id FROM projects WHERE name = ?)", project);
     }
 
+    static List<StoredInstance> using(Reader reader, long project, long profile) {
+        return load(
+                reader,
+                "id IN (SELECT instance_id FROM instances_profiles WHERE profile_id = ?)"
+                        + " AND project_id = ?",
+                profile,
+                project);
+    }
+
     static List<StoredInstance> on(Reader reader, long member) {
         return load(reader, "node_id = ?", member);
     }

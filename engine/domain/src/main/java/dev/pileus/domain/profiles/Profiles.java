@@ -31,17 +31,17 @@ public final class Profiles {
     public static List<Long> ids(Reader reader, StoredProject owner, List<String> names) {
         var ids = new ArrayList<Long>();
         for (var name : names) {
-            var profile =
-                    ProfilesRepository.find(reader, owner.id(), name)
+            var id =
+                    ProfilesRepository.id(reader, owner.id(), name)
                             .orElseThrow(() ->
                                     new ApiException(
                                             404,
                                             "Profile \"%s\" not found for project \"%s\""
                                                     .formatted(name, owner.name())));
-            if (ids.contains(profile.id())) {
+            if (ids.contains(id)) {
                 throw new ApiException(400, "Duplicate profile found in request");
             }
-            ids.add(profile.id());
+            ids.add(id);
         }
         return ids;
     }

@@ -23,27 +23,30 @@ final class ProfilesRepository {
 
     /// Returns the profiles of a project, sorted by name.
     static List<StoredProfile> all(Reader reader, long project) {
-        return load(reader, "project_id = " + project);
+        return load(reader, "project_id = ?", project);
     }
 
     static List<StoredProfile> of(Reader reader, Collection<Long> ids) {
-        var list = ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return ids.isEmpty() ? List.of() : load(reader, "id IN (" + list + ")");
+        var list = ids.stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]"));
+        return ids.isEmpty()
+                ? List.of()
+                : load(reader, "id IN (SELECT value FROM json_each(?))", list);
     }
 
     /// Loads the matching profiles, sorted by name. Reads their revisions first, so that a write
     /// based on the result conflicts if a profile changed during the later selects.
     ///
     /// @param where a condition on the table `profiles` alone
-    private static List<StoredProfile> load(Reader reader, String where) {
+    private static List<StoredProfile> load(Reader reader, String where, Object... arguments) {
         var profiles =
                 reader.select(
                         "SELECT id, name, description, revision FROM profiles WHERE "
                                 + where
-                                + " ORDER BY name");
+                                + " ORDER BY name",
+                        arguments);
         var chosen = "(SELECT id FROM profiles WHERE " + where + ")";
-        var configs = CONFIG.of(reader, chosen);
-        var devices = DEVICES.of(reader, chosen);
+        var configs = CONFIG.of(reader, chosen, arguments);
+        var devices = DEVICES.of(reader, chosen, arguments);
         return profiles.list(row ->
                 new StoredProfile(
                         row.number("id"),
@@ -71,9 +74,14 @@ final class ProfilesRepository {
     }
 
     static Optional<StoredProfile> find(Reader reader, long project, String name) {
-        return all(reader, project).stream()
-                .filter(profile -> profile.name().equals(name))
-                .findFirst();
+        return load(reader, "project_id = ? AND name = ?", project, name).stream().findFirst();
+    }
+
+    static Optional<Long> id(Reader reader, long project, String name) {
+        return reader.select(
+                        "SELECT id FROM profiles WHERE project_id = ? AND name = ?", project, name)
+                .first()
+                .map(row -> row.number("id"));
     }
 
     static Batch insert(String project, String name, ProfileUpdate content) {

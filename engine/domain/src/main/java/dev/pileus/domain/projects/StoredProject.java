@@ -75,7 +75,11 @@ public record StoredProject(
     /// are set meanwhile, or if a concurrent write consumes the same quota.
     public Batch claimRoom() {
         var read = new Revision("projects", id, revision);
-        return ProjectOptions.limits(config).isEmpty() ? read.unchanged() : read.next();
+        return hasLimits() ? read.next() : read.unchanged();
+    }
+
+    public boolean hasLimits() {
+        return !ProjectOptions.limits(config).isEmpty();
     }
 
     public boolean isDefault() {

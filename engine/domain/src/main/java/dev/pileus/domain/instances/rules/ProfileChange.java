@@ -50,13 +50,15 @@ final class ProfileChange {
     }
 
     private void check(StoredProject project) {
+        var users = Instances.using(reader, project, profile);
+        if (users.isEmpty()) {
+            return;
+        }
         var owner = Projects.owner(reader, project.name(), Feature.PROFILES);
         var profiles = new LinkedHashMap<StoredInstance, List<Long>>();
-        for (var instance : Instances.in(reader, project.name())) {
+        // The other instances matter only to the sums of limits.
+        for (var instance : project.hasLimits() ? Instances.in(reader, project.name()) : users) {
             profiles.put(instance, Profiles.ids(reader, owner, instance.own().profiles()));
-        }
-        if (profiles.values().stream().noneMatch(ids -> ids.contains(profile))) {
-            return;
         }
         var contents =
                 Profiles.contents(
