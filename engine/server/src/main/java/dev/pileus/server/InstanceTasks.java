@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -83,13 +84,20 @@ final class InstanceTasks implements AutoCloseable {
                 2, Thread.ofPlatform().daemon().name(name, 0).factory());
     }
 
+    /// Runs the work after changes of the tables; changes before a run begins share that run.
     private ChangeSubscription follow(Set<String> tables, Work work) {
+        var isQueued = new AtomicBoolean();
+        Runnable run =
+                () -> {
+                    isQueued.set(false);
+                    attempt(work);
+                };
         return database.watch(
                 TableListener.of(
                         tables,
                         () -> {
-                            if (!clock.isShutdown()) {
-                                clock.execute(() -> attempt(work));
+                            if (!clock.isShutdown() && !isQueued.getAndSet(true)) {
+                                clock.execute(run);
                             }
                         }));
     }

@@ -53,6 +53,15 @@ public final class InstancesRepository {
         return load(reader, "node_id = ?", member);
     }
 
+    /// Returns the row IDs of a member's instances by their handles, without loading them.
+    public static Map<String, Long> idsByHandle(Reader reader, long member) {
+        var ids = new HashMap<String, Long>();
+        for (var row : reader.select(ROWS + "WHERE i.node_id = ?", member)) {
+            ids.put(StoredInstance.handle(row.text("project"), row.text("name")), row.number("id"));
+        }
+        return ids;
+    }
+
     /// Returns the URLs of a project's instances, sorted by project and name.
     ///
     /// @param project empty for all projects

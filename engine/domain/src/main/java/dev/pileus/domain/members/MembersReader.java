@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Static queries on the members' table, usable before any service exists.
@@ -13,6 +14,13 @@ public final class MembersReader {
     /// Returns all members in join order, including those still joining.
     public static List<Member> all(Reader reader) {
         return MembersRepository.all(reader);
+    }
+
+    /// Returns a member's address without loading the members; empty if there is no such member.
+    public static Optional<String> address(Reader reader, long id) {
+        return reader.select("SELECT address FROM nodes WHERE id = ?", id)
+                .first()
+                .map(row -> row.text("address"));
     }
 
     /// Returns the members in join order, excluding those still joining.

@@ -51,10 +51,9 @@ final class NetworkSetup {
     /// host.
     boolean sharesHost() {
         return self.isClustered()
-                && database.read(MembersReader::all).stream()
-                        .anyMatch(member ->
-                                member.id() == self.id()
-                                        && LOOPBACK.matcher(member.address()).matches());
+                && database.read(reader -> MembersReader.address(reader, self.id()))
+                        .filter(LOOPBACK.asMatchPredicate())
+                        .isPresent();
     }
 
     /// Returns whether networks are brought up on the host as soon as they are created, rather than

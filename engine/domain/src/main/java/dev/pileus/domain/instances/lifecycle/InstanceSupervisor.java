@@ -135,9 +135,8 @@ public final class InstanceSupervisor {
     /// not wait for locked instances; [#reconcile] updates them once they are free.
     public void follow() throws InterruptedException {
         var up = containers.powers().keySet();
-        database.read(reader -> Instances.on(reader, here.id())).stream()
-                .filter(instance -> up.contains(instance.handle()))
-                .forEach(instance -> outdated.add(instance.id()));
+        var ids = database.read(reader -> InstancesRepository.idsByHandle(reader, here.id()));
+        up.stream().filter(ids::containsKey).map(ids::get).forEach(outdated::add);
         followUnlessBusy();
     }
 
