@@ -42,7 +42,7 @@ public final class BenchMain implements Runnable {
                     "how often each is measured; the median counts (default: ${DEFAULT-VALUE})")
     private int rounds;
 
-    @Option(names = "--starts", description = "only starts, one client's rates, and memory")
+    @Option(names = "--starts", description = "only starts of members and clusters")
     private boolean starts;
 
     @Option(names = "--rates", description = "only rates in the first minute, and idle CPU use")
