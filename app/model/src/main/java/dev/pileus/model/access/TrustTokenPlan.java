@@ -5,6 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingRisks;
@@ -70,7 +71,11 @@ public record TrustTokenPlan(
 
     /// Returns how long a token that is issued now is valid.
     public static Phrase validity(ClusterImage image) {
-        var expiry = ServerKeys.valueIn(image, ServerKeys.TRUST_TOKEN_EXPIRY);
+        var set = ServerKeys.valueIn(image, ServerKeys.TRUST_TOKEN_EXPIRY);
+        var expiry =
+                set.isEmpty()
+                        ? new InternalCapabilities(image.server()).defaultTrustTokenExpiry()
+                        : set;
         return expiry.isEmpty()
                 ? Phrase.of("access.expiry.never")
                 : Phrase.of("access.expiry.after", expiry);

@@ -25,7 +25,7 @@ final class KeyCautions {
                     caution("core\\.trust_password", SET, "password"),
                     caution("core\\.metrics_authentication", "(?i)false|0|no|off", "metrics"),
                     caution("core\\.debug_address", SET, "debug"),
-                    caution("storage\\.\\w+_volume", ANY, "volume"),
+                    caution("storage\\..+_volume", ANY, "volume"),
                     caution("network\\.ov[ns]\\..*|storage\\.linstor\\..*", ANY, "backend"),
                     caution("user\\.pileus\\..*", ANY, "console"),
                     caution("core\\.remote_token_expiry", "", "trustTokens"));

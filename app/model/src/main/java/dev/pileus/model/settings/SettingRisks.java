@@ -1,6 +1,7 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.placement.ScriptletReview;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -62,10 +63,16 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
 
     /// Returns the cautions about single keys, such as those that can lock clients out.
     private List<Remark> keys() {
-        return changes.stream()
-                .flatMap(change -> KeyCautions.of(change).stream())
-                .distinct()
-                .toList();
+        return changes.stream().flatMap(this::caution).distinct().toList();
+    }
+
+    private Stream<Remark> caution(SettingChange change) {
+        boolean expiresAnyway =
+                change.key().equals(ServerKeys.TRUST_TOKEN_EXPIRY)
+                        && !new InternalCapabilities(image.server())
+                                .defaultTrustTokenExpiry()
+                                .isEmpty();
+        return expiresAnyway ? Stream.empty() : KeyCautions.of(change).stream();
     }
 
     public RoleLimitForecast roles() {
@@ -166,7 +173,7 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
     /// Returns a caution if trust tokens do not expire.
     public List<Remark> tokens() {
         var key = ServerKeys.TRUST_TOKEN_EXPIRY;
-        return KeyCautions.of(new SettingChange("", key, "", value(key))).stream().toList();
+        return caution(new SettingChange("", key, "", value(key))).toList();
     }
 
     private boolean isCluster() {
