@@ -160,7 +160,7 @@ class ImagesAndCopiesIT {
     }
 
     private static void rebuild(RealCluster cluster, LiveConsole window) {
-        if (cluster instanceof LxdCluster) {
+        if (!cluster.hasExtension("instances_rebuild")) {
             awaitRunning(window);
             assertThat(
                             FxThread.ask(() ->

@@ -90,6 +90,7 @@ class FilesIT {
             assertThat(files.stat("/site/index.html").orElseThrow().size())
                     .isEqualTo(
                             cluster instanceof LxdCluster
+                                            && !cluster.hasExtension("metadata_configuration")
                                     ? OptionalLong.empty()
                                     : OptionalLong.of(5));
             try (var other = ServerClient.open(ClientSettings.unix(cluster.socket("m2")))) {

@@ -46,8 +46,8 @@ class HistoryRecordingIT {
 
     @Test
     void recordsLxd(LxdCluster lxd) throws Exception {
-        // LXD 5.0 names no requestor for these
-        records(lxd, "");
+        // LXD 5 names no requestor for these
+        records(lxd, lxd.hasExtension("storage_and_network_operations") ? " @root" : "");
     }
 
     @Test

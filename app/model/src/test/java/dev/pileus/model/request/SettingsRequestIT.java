@@ -61,7 +61,7 @@ class SettingsRequestIT {
     class OnLxd {
         @Test
         void changesKeys(LxdCluster cluster) throws Exception {
-            check(cluster, false);
+            check(cluster, cluster.hasExtension("metadata_configuration"));
         }
     }
 

@@ -62,7 +62,14 @@ record StoredDefinitionCases(StoredSession session, LiveRequests console, Server
                 new ConfigChange.OfProject(
                         new Entity.Project("shop"),
                         new ConfigUpdate(
-                                "x", Map.of("features.profiles", "true", "limits.memory", "1GB")),
+                                "x",
+                                Map.of(
+                                        "features.images",
+                                        "no",
+                                        "features.profiles",
+                                        "true",
+                                        "limits.memory",
+                                        "1GB")),
                         ""));
         session.run(
                 console.plan(new DefinitionChange.CreateProfile("default", "front", "two\nlines")));

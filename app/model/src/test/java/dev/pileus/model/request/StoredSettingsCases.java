@@ -3,6 +3,7 @@ package dev.pileus.model.request;
 import static dev.pileus.model.request.StoredSession.COMMANDS;
 
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.settings.SettingCatalog;
@@ -35,14 +36,21 @@ record StoredSettingsCases(StoredSession session, LiveRequests console, ServerAp
                 acme.agree_tos=True acme.agree_tos= acme.challenge=HTTP-01 acme.http.port=:80
                 loki.loglevel=info loki.types=lifecycle,logging logging.one.logging.level=info
                 logging.one.target.retry=3 logging.one.target.facility=daemon
-                logging.one.types=lifecycle,logging oidc.scopes=openid,_offline_access
+                logging.one.types=lifecycle,logging oidc.scopes=SCOPES
+                core.auth_secret_expiry=1m oidc.session.expiry=1w core.remote_token_expiry=15d
+                core.remote_token_expiry=
                 network.hwaddr_pattern=10:66:6a:xx:xx:xx user.note=
-                """;
+                """
+                        .replace(
+                                "SCOPES",
+                                console.image().server().product() == Product.LXD
+                                        ? "openid~email"
+                                        : "openid,~offline_access");
         for (var setting : awkward.split("\\s+", 0)) {
             var parts = setting.split("=", 2);
             catalog.find(parts[0])
                     .ifPresent(key ->
-                            set(key.local() ? "m1" : "", parts[0], parts[1].replace(",_", ", ")));
+                            set(key.local() ? "m1" : "", parts[0], parts[1].replace('~', ' ')));
         }
     }
 
