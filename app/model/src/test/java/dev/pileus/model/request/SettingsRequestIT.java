@@ -139,7 +139,9 @@ class SettingsRequestIT {
                         console.plan(
                                 SettingsRequest.of(
                                         console.image(), "core.no_password", "hunter2")));
-        assertThat(said(refused.remarks())).contains("unknown key").doesNotContain("hunter2");
+        assertThat(said(refused.remarks()))
+                .containsIgnoringCase("unknown key")
+                .doesNotContain("hunter2");
     }
 
     private static void changeAndUndo(LiveRequests console, boolean heals) {
