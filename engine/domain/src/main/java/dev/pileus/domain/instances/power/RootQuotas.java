@@ -44,9 +44,10 @@ final class RootQuotas {
     ///
     /// @throws ApiException if the driver cannot apply the size
     void apply(StoredInstance instance) {
-        volumes.restoreQuota(instance);
         var size = InstanceVolumes.rootSize(instance.expandedDevices());
         if (instance.whole() && !size.equals(applied.getOrDefault(instance.id(), ""))) {
+            // Removes a start's marker first, or recovery would bring the old size back.
+            volumes.restoreQuota(instance);
             volumes.of(instance).resize(volumes.settings(instance).size());
             applied.compute(instance.id(), (_, _) -> size.isEmpty() ? null : size);
         }
@@ -86,6 +87,7 @@ final class RootQuotas {
     /// is only logged and does not prevent the start.
     void applyBeforeStart(StoredInstance instance) {
         try {
+            volumes.restoreQuota(instance);
             apply(instance);
         } catch (ApiException e) {
             LOG.warn("The root disk of {} keeps its size: {}", instance.url(), e.text());
