@@ -37,12 +37,17 @@ final class ImageSettings {
     /// Returns the time between two checks for a newer image; zero or negative if automatic updates
     /// are disabled.
     Duration updateInterval() {
-        return Duration.ofHours(cluster.number(own, "images.auto_update_interval"));
+        return Duration.ofHours(bounded("images.auto_update_interval"));
     }
 
     /// Returns how long an unused cached image is kept; not positive if it is kept forever.
     Duration cacheExpiry() {
-        return Duration.ofDays(cluster.number(own, "images.remote_cache_expiry"));
+        return Duration.ofDays(bounded("images.remote_cache_expiry"));
+    }
+
+    /// Returns a number of hours or days that can be subtracted from any date without overflow.
+    private long bounded(String key) {
+        return Math.clamp(cluster.number(own, key), 0, Integer.MAX_VALUE);
     }
 
     String compression() {

@@ -226,6 +226,8 @@ class ImageCacheTest {
         cluster.clock.turn(Duration.ofDays(2));
         cluster.configure("images.remote_cache_expiry", "0");
         cache.deleteUnused();
+        cluster.configure("images.remote_cache_expiry", Long.toString(Long.MAX_VALUE));
+        cache.deleteUnused();
         assertThat(descriptions()).doesNotContain("Deleting image");
 
         cluster.configure("images.remote_cache_expiry", "10");
