@@ -95,9 +95,10 @@ public final class InstanceCreationRoutes implements Routes {
         if (existing.isPresent()) {
             return refresh(request, existing.get(), wanted);
         }
+        var inconsistent = allowsInconsistent(request);
         var placed =
                 creation.place(request.project(), wanted, request.target())
-                        .allowingInconsistent(allowsInconsistent(request));
+                        .allowingInconsistent(inconsistent);
         if (instances.isHere(placed.instance())) {
             return ApiResponse.accepted(creation.build(placed, wanted, delivery));
         }
