@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -67,6 +69,12 @@ class ForecastIT {
     @RealIncus6
     void onIncus6() {
         compare(Incus6Cluster::start, false);
+    }
+
+    @Test
+    @RealLxd
+    void onLxd() {
+        compare(LxdCluster::start, false);
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
-import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.readback.ResultReport;
@@ -52,19 +51,19 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /// Takes a step on a real cluster after asking the console for its forecast, and notes where the
 /// server does something else. The truth comes from the server's own lists and from which daemons
 /// run.
 final class ForecastTrial implements AutoCloseable {
     private static final Duration SETTLED = Duration.ofSeconds(75);
-    private static final Duration BRIEF = Duration.ofSeconds(5);
-
     private static final Duration POLL = Duration.ofMillis(700);
 
     private final RealCluster cluster;
     private final ServerClient server;
     private final LiveCluster live;
+    private final DatabaseWitness database;
     private final Set<String> down = new HashSet<>();
     private final List<String> mismatches = new ArrayList<>();
 
@@ -81,6 +80,7 @@ final class ForecastTrial implements AutoCloseable {
         this.cluster = cluster;
         server = Peers.overHttps(cluster, "m1");
         live = Witness.watch(server);
+        database = new DatabaseWitness(server, down);
     }
 
     ClusterImage image() {
@@ -111,10 +111,11 @@ final class ForecastTrial implements AutoCloseable {
 
     private boolean isSettled(ClusterImage image) {
         boolean settled =
-                server.operations().list().isEmpty()
+                server.operations().list().stream().allMatch(ForecastTrial::isToken)
                         && image.unread().isEmpty()
                         && forwards.isShownBy(image)
-                        && image.operations().stream().allMatch(Operation::isFinished)
+                        && image.operations().stream()
+                                .allMatch(one -> one.isFinished() || isToken(one))
                         && places(image.instances()).equals(places(server.instances().list()))
                         && roles(image.members().stream().map(MemberImage::member).toList())
                                 .equals(roles(server.members().list()))
@@ -125,6 +126,11 @@ final class ForecastTrial implements AutoCloseable {
             live.refresh();
         }
         return settled;
+    }
+
+    /// LXD lists the tokens of its image replication long after their use.
+    private static boolean isToken(Operation operation) {
+        return operation.operationClass().equals(Operation.CLASS_TOKEN);
     }
 
     private static Map<InstanceKey, String> places(List<Instance> instances) {
@@ -259,6 +265,13 @@ final class ForecastTrial implements AutoCloseable {
         var now = instances();
         plan.instances()
                 .forEach(one -> compare(member, one, Optional.ofNullable(now.get(one.key()))));
+        if (image.server().has("clustering_evacuation_force")) {
+            // This server reassigns the database roles in an evacuation.
+            var promised = plan.quorum().afterwards();
+            expect(
+                    eventually(() -> database.quorum().survives() >= promised.survives()),
+                    promised + ", but " + database.quorum());
+        }
         if (result.completed() && onBridge.remove(member)) {
             // Without its bridge the daemon could not start again.
             expect(
@@ -351,7 +364,7 @@ final class ForecastTrial implements AutoCloseable {
             expectWorkingDatabase();
             return;
         }
-        expect(!writes(), "the database works, against the forecast");
+        expect(!database.writes(), "the database works, against the forecast");
         expect(
                 eventually(() -> !Quorum.of(image()).holds()),
                 "the console does not notice the lost quorum");
@@ -366,7 +379,12 @@ final class ForecastTrial implements AutoCloseable {
     }
 
     void start(String member) {
-        cluster.startDaemon(member);
+        try {
+            cluster.startDaemon(member);
+        } catch (TerminalFailureException ended) {
+            // LXD 6 may exit if it starts while the quorum returns; systemd would start it again.
+            cluster.startDaemon(member);
+        }
         down.remove(member);
         expectWorkingDatabase();
     }
@@ -392,8 +410,8 @@ final class ForecastTrial implements AutoCloseable {
                 eventually(() ->
                         server.members().list().stream()
                                         .noneMatch(one -> one.serverName().equals(member))
-                                && realQuorum().equals(forecast.after()));
-        expect(met, forecast.after() + ", but " + realQuorum());
+                                && database.quorum().equals(forecast.after()));
+        expect(met, forecast.after() + ", but " + database.quorum());
         var now = instances();
         expect(forecast.lost().stream().noneMatch(now::containsKey), "lost instances still exist");
         compareQuorum();
@@ -403,18 +421,13 @@ final class ForecastTrial implements AutoCloseable {
     /// Waits until no member with the role `database-client` holds the database any more.
     void awaitRoles() {
         expect(
-                eventually(() ->
-                        server.members().list().stream()
-                                .filter(one ->
-                                        one.roles().contains(MemberRole.DATABASE_CLIENT)
-                                                && !down.contains(one.serverName()))
-                                .noneMatch(ClusterMember::isVoter)),
+                eventually(() -> !database.hasVoterWith(MemberRole.DATABASE_CLIENT)),
                 "a database client still votes");
         expectWorkingDatabase();
     }
 
     private void expectWorkingDatabase() {
-        expect(eventually(this::writes), "the database has stopped");
+        expect(eventually(database::writes), "the database has stopped");
         compareQuorum();
     }
 
@@ -423,28 +436,8 @@ final class ForecastTrial implements AutoCloseable {
     private void compareQuorum() {
         settledImage();
         expect(
-                eventually(() -> Quorum.of(image()).equals(realQuorum())),
+                eventually(() -> Quorum.of(image()).equals(database.quorum())),
                 "the console shows " + Quorum.of(image()));
-    }
-
-    private Quorum realQuorum() {
-        var voters = server.members().list().stream().filter(ClusterMember::isVoter).toList();
-        return Quorum.counted(
-                (int) voters.stream().filter(one -> !down.contains(one.serverName())).count(),
-                voters.size());
-    }
-
-    /// Creates and deletes a group, which needs the database but no other member.
-    private boolean writes() {
-        var name = "probe-" + Long.toHexString(System.nanoTime());
-        try {
-            var groups = server.within(new Timeouts(BRIEF, BRIEF, BRIEF)).groups();
-            groups.create(name, "", List.of());
-            groups.delete(name);
-            return true;
-        } catch (ClientException failure) {
-            return false;
-        }
     }
 
     /// Lists the instances. Soon after a member's restart, Incus may list its instances as Error,

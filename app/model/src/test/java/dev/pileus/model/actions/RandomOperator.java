@@ -9,15 +9,18 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Chooses what happens to a cluster next, among the steps that the console allows.
 final class RandomOperator {
-    private static final String PROJECT = "limited";
+    static final String PROJECT = "limited";
     private static final int MOST_INSTANCES = 7;
+    private static final List<String> AUTOSTART = List.of("-c", "boot.autostart=true");
     private static final List<List<String>> KINDS =
             List.of(
                     List.of(),
@@ -31,6 +34,7 @@ final class RandomOperator {
     private final RealCluster cluster;
     private final ForecastTrial trial;
     private final RandomGenerator random;
+    private final List<List<String>> kinds = new ArrayList<>(KINDS);
     private int launched;
 
     RandomOperator(RealCluster cluster, ForecastTrial trial, RandomGenerator random) {
@@ -48,6 +52,17 @@ final class RandomOperator {
                 "disk",
                 "source=/usr/share",
                 "path=/mnt");
+        createProject(cluster);
+        if (cluster instanceof LxdCluster) {
+            addKindsOfLxd();
+        }
+        for (int i = 0; i < 4; i++) {
+            launch();
+        }
+    }
+
+    /// Creates a project that is restricted to the cluster group `g`.
+    static void createProject(RealCluster cluster) {
         cluster.client(
                 "project",
                 "create",
@@ -75,8 +90,19 @@ final class RandomOperator {
                 PROJECT);
         cluster.client(
                 "profile", "set", "default", "security.privileged=true", "--project", PROJECT);
-        for (int i = 0; i < 4; i++) {
-            launch();
+    }
+
+    private void addKindsOfLxd() {
+        kinds.add(AUTOSTART);
+        if (cluster.hasExtension("clustering_restore_skip_mode")) {
+            kinds.add(List.of("-c", "volatile.cluster.group=g"));
+        }
+        if (cluster.hasExtension("instance_placement_groups")) {
+            for (var rigor : List.of("strict", "permissive")) {
+                cluster.client(
+                        "placement-group", "create", rigor, "policy=spread", "rigor=" + rigor);
+                kinds.add(List.of("-c", "placement.group=" + rigor));
+            }
         }
     }
 
@@ -179,6 +205,9 @@ final class RandomOperator {
 
     /// Keeps a member out of the database, or lets it in again, where the server has that role.
     private Optional<String> changeRole(ClusterImage image, MemberImage member) {
+        if (image.server().has("clustering_control_plane")) {
+            return changeControlPlane(image, member);
+        }
         if (!(cluster instanceof IncusCluster)
                 || cluster instanceof Incus6Cluster
                 || !canSpare(image, member)) {
@@ -188,6 +217,22 @@ final class RandomOperator {
         cluster.client("cluster", "role", verb, member.name(), MemberRole.DATABASE_CLIENT);
         trial.awaitRoles();
         return Optional.of(verb + " database-client on");
+    }
+
+    /// Takes the role `control-plane` from a member, or gives it to that member and the voters.
+    private Optional<String> changeControlPlane(ClusterImage image, MemberImage member) {
+        boolean holds = member.member().roles().contains(MemberRole.CONTROL_PLANE);
+        var verb = holds ? "remove" : "add";
+        image.members().stream()
+                .filter(one -> one.equals(member) || (!holds && one.member().isVoter()))
+                .filter(one ->
+                        one.answers()
+                                && one.member().roles().contains(MemberRole.CONTROL_PLANE) == holds)
+                .forEach(one ->
+                        cluster.client(
+                                "cluster", "role", verb, one.name(), MemberRole.CONTROL_PLANE));
+        trial.awaitRoles();
+        return Optional.of(verb + " control-plane on");
     }
 
     private static boolean canSpare(ClusterImage image, MemberImage member) {
@@ -201,7 +246,7 @@ final class RandomOperator {
     }
 
     private void launch() {
-        var kind = pick(KINDS);
+        var kind = pick(kinds);
         var members =
                 trial.image().members().stream()
                         .filter(one -> one.answers() && one.condition() == MemberStatus.ONLINE)
@@ -220,7 +265,7 @@ final class RandomOperator {
             return;
         }
         cluster.launch(name, member, kind.toArray(String[]::new));
-        if (kind.isEmpty() && random.nextInt(3) == 0) {
+        if (kind.equals(AUTOSTART) || (kind.isEmpty() && random.nextInt(3) == 0)) {
             cluster.client("stop", "--force", name);
         }
     }

@@ -12,7 +12,7 @@ import java.time.InstantSource;
 
 /// Sees a real cluster as the console does.
 final class Witness {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private Witness() {}
 

@@ -16,9 +16,11 @@ import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LoopbackHosts;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Reboots the member that the console is connected through, which then answers before the leader
 /// has its heartbeat. `PILEUS_REBOOT_ROUNDS` sets the number of rolling reboots.
-@RealIncus
 class ConnectedRebootIT {
     private static final int ROUNDS =
             Integer.parseInt(System.getenv().getOrDefault("PILEUS_REBOOT_ROUNDS", "1"));
@@ -39,7 +40,19 @@ class ConnectedRebootIT {
     @TempDir Path directory;
 
     @Test
+    @RealIncus
     void bringsEveryInstanceHomeRunning(@OwnCluster IncusCluster cluster) throws IOException {
+        rebootFirstMember(cluster);
+    }
+
+    @Test
+    @RealLxd
+    void bringsEveryInstanceHomeRunningOnLxd(@OwnCluster({"m1", "m2", "m3"}) LxdCluster cluster)
+            throws IOException {
+        rebootFirstMember(cluster);
+    }
+
+    private void rebootFirstMember(RealCluster cluster) throws IOException {
         try (var hosts = new LoopbackHosts(cluster);
                 var connection = RollingIT.overSocket(cluster, directory);
                 var runner = RollingRunner.of(connection, directory, InstantSource.system())) {
@@ -68,6 +81,7 @@ class ConnectedRebootIT {
     }
 
     @Test
+    @RealIncus
     void aPlainRestoreWaitsForTheHeartbeatAndStartsWhatItsFailureStopped(
             @OwnCluster IncusCluster cluster) throws IOException, InterruptedException {
         try (var server = Peers.overSocket(cluster, "m1")) {
@@ -119,11 +133,13 @@ class ConnectedRebootIT {
                 "SELECT 'stale' || count(*) FROM nodes WHERE name = 'm1' AND"
                         + " (julianday('now') - julianday(heartbeat)) * 86400 > "
                         + (ClusterOptions.SHORTEST_OFFLINE_THRESHOLD.toSeconds() + 2);
+        var body = "{\"database\": \"global\", \"query\": \"%s\"}".formatted(query);
         await().atMost(LONG)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .until(() ->
-                        cluster.clientAt("m2", "admin", "sql", "global", query).contains("stale1"));
+                        cluster.clientAt("m2", "query", "-X", "POST", "-d", body, "/internal/sql")
+                                .contains("stale1"));
     }
 
     private static String instances(RealCluster cluster) {

@@ -1,0 +1,64 @@
+package dev.pileus.model.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.pileus.api.MemberRole;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.RealLxd;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Compares forecasts with reality where the versions of LXD differ.
+@RealLxd
+class LxdEvacuationIT {
+    private static final String QUICK_STOP = "boot.host_shutdown_timeout=2";
+
+    @Test
+    void placesByTheGroupsOfProjectsAndInstancesAsForeseen() {
+        try (var cluster = LxdCluster.start(ClusterOptions.size(3).group("g", "m1", "m3"));
+                var trial = new ForecastTrial(cluster, new AlarmTally())) {
+            RandomOperator.createProject(cluster);
+            cluster.launch("limited", "m1", "--project", RandomOperator.PROJECT, "-c", QUICK_STOP);
+            for (var name : List.of("a", "b", "c")) {
+                cluster.lxc("init", "--empty", name, "--target", "m3");
+            }
+            cluster.launch("grouped", "@g", "-c", QUICK_STOP);
+            assertThat(cluster.lxc("list", "grouped", "-f", "csv", "-c", "L")).isEqualTo("m1");
+            trial.settledImage();
+
+            assertThat(trial.evacuate("m1")).isTrue();
+
+            assertThat(trial.takeMismatches()).isEmpty();
+        }
+    }
+
+    @Test
+    void noOrdinaryMemberReplacesOneOfThreeWithTheControlPlaneRole(LxdCluster shared) {
+        assumeTrue(shared.hasExtension("clustering_control_plane"), "needs LXD 6.8");
+        try (var cluster = LxdCluster.start(ClusterOptions.size(4));
+                var trial = new ForecastTrial(cluster, new AlarmTally())) {
+            for (var member : List.of("m1", "m2", "m3")) {
+                cluster.lxc("cluster", "role", "add", member, MemberRole.CONTROL_PLANE);
+            }
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> !cluster.clusterMember("m4").database());
+            var plan = EvacuationPlan.of(trial.settledImage(), "m2", EvacuationMode.AUTOMATIC);
+            assertThat(plan.quorum().afterwards()).isEqualTo(Quorum.counted(2, 2));
+
+            assertThat(trial.evacuate("m2")).isTrue();
+
+            var image = trial.settledImage();
+            assertThat(Quorum.of(image)).isEqualTo(plan.quorum().afterwards());
+            assertThat(SafeToReboot.of(image, "m3").answer()).isEqualTo(SafeToReboot.Answer.NO);
+            assertThat(trial.takeMismatches()).isEmpty();
+        }
+    }
+}
