@@ -9,7 +9,8 @@ import java.util.List;
 /// never by version; a change without an extension of its own is detected by another extension of
 /// the same release.
 ///
-/// @param honoursGroup targets are limited to the cluster group that an instance was placed in
+/// @param honoursGroup targets are limited to the cluster group that an instance was placed in. LXD
+///   stores that group, but reads it as the name of a member (seen on 5.21.7 and 6.9)
 /// @param reachesGroupOnly members with `scheduler.instance=group` are eligible for instances that
 ///   were placed in one of their groups
 /// @param startsStopped stopped instances are started on their new member if they are set to start
@@ -58,7 +59,7 @@ record ServerRules(
         boolean pileus = server.product() == Product.PILEUS;
         return new ServerRules(
                 noTarget(server),
-                !lxd || server.has("clustering_restore_skip_mode"),
+                !lxd,
                 pileus || server.has("instance_selinux"),
                 startsStopped(server),
                 server.has("clustering_evacuation_force"),
@@ -66,7 +67,7 @@ record ServerRules(
                 !lxd,
                 !pileus,
                 crashesOnHostDisks(server),
-                pileus || server.has(lxd ? "storage_and_profile_operations" : "instance_selinux"),
+                pileus || server.has(lxd ? "clustering_restore_skip_mode" : "instance_selinux"),
                 pileus || (!lxd && server.has("cluster_evacuating_restoring")),
                 pileus,
                 !lxd && !pileus && server.has("cluster_rebalance"),

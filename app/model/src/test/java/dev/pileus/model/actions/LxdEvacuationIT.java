@@ -26,7 +26,7 @@ class LxdEvacuationIT {
         try (var cluster = LxdCluster.start(ClusterOptions.size(3).group("g", "m1", "m3"));
                 var trial = new ForecastTrial(cluster, new AlarmTally())) {
             RandomOperator.createProject(cluster);
-            cluster.launch("limited", "m1", "--project", RandomOperator.PROJECT, "-c", QUICK_STOP);
+            cluster.launch("limited", "m1", "--project", RandomOperator.PROJECT);
             for (var name : List.of("a", "b", "c")) {
                 cluster.lxc("init", "--empty", name, "--target", "m3");
             }

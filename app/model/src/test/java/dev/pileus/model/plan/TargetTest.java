@@ -161,9 +161,23 @@ class TargetTest {
     }
 
     @Test
-    void lxd50ForgetsTheGroup() {
+    void lxd521KeepsToTheGroupsOfAProject() {
         var scene =
-                Scene.of(Software.LXD_5_0, "m1", "m2")
+                Scene.of(Software.LXD_5_0, "m1", "m2", "m3")
+                        .groups("m3", "gpu")
+                        .projectOn("default", "gpu")
+                        .running("m1", "a");
+        assertThat(targets(scene)).containsExactly(new MovesTo("m2"));
+
+        assertThat(targets(scene.extension("clustering_restore_skip_mode")))
+                .containsExactly(new MovesTo("m3"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LXD_5_0", "LXD_6_9"})
+    void lxdForgetsTheGroup(Software software) {
+        var scene =
+                Scene.of(software, "m1", "m2")
                         .add(running("a").with("volatile.cluster.group", "gpu"));
 
         assertThat(targets(scene)).containsExactly(new MovesTo("m2"));
