@@ -154,7 +154,7 @@ record ActionRule(
         return List.of(
                 text(device, "pool"),
                 definitions.home(instance.project(), "features.storage.volumes"),
-                text(device, "source"));
+                text(device, "source").split("/", -1)[0]);
     }
 
     private Optional<Reason> nicTie(String project, String name, Map<String, String> nic) {

@@ -184,7 +184,7 @@ class ActionRuleTest {
         var second =
                 Guest.running("c2")
                         .on("m1")
-                        .device("d", "type=disk", "pool=remote", "source=v", "path=/w");
+                        .device("d", "type=disk", "pool=remote", "source=v/sub", "path=/w");
         var scene = Scene.of(Software.PILEUS, "m1").pool("remote", "ceph").add(first);
         assertThat(new ActionRule(scene.image()).firstTie(first.instance())).isEmpty();
 
