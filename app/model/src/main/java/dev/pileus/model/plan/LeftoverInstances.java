@@ -89,11 +89,12 @@ public record LeftoverInstances(
         }
 
         /// Returns whether the instance starts automatically, when its member starts or after an
-        /// evacuation has moved it.
+        /// evacuation has moved it. LXD skips one that is protected from starting.
         static boolean startsByItself(Instance instance) {
             var autostart = instance.setting("boot.autostart");
             boolean asBefore = autostart.isEmpty() || autostart.equals("last-state");
-            return Flags.isOn(autostart) || (asBefore && wasUp(instance));
+            return (Flags.isOn(autostart) || (asBefore && wasUp(instance)))
+                    && !Flags.isOn(instance.setting("security.protection.start"));
         }
 
         private static boolean wasUp(Instance instance) {

@@ -66,6 +66,18 @@ class EvacuationPlanTest {
     }
 
     @Test
+    void lxdMovesAStoppedInstanceThatMustNotStart() {
+        var guest =
+                stopped("a")
+                        .with("boot.autostart", "true")
+                        .with("security.protection.start", "true");
+        var plan = plan(Scene.of(Software.LXD_6_9, "m1", "m2", "m3").add(guest).running("m1", "b"));
+
+        assertThat(meanwhile(plan))
+                .isEqualTo(Map.of("a", UserImpact.WAS_STOPPED, "b", UserImpact.RESTARTS));
+    }
+
+    @Test
     void countsArrivalsForTheBadges() {
         var plan =
                 plan(
@@ -140,7 +152,10 @@ class EvacuationPlanTest {
         return Scene.of(software, "m1", "m2", "m3")
                 .groups("m1", "default", "gpu")
                 .running("m1", "a1")
-                .add(running("a2").with("volatile.cluster.group", "gpu"))
+                .add(
+                        software == Software.LXD_6_9
+                                ? running("a2").architecture("s390x")
+                                : running("a2").with("volatile.cluster.group", "gpu"))
                 .running("m1", "a3")
                 .add(running("a4").with("cluster.evacuate", "stop"))
                 .stopped("m1", "a5");
