@@ -53,13 +53,25 @@ public final class QuorumTexts {
             case STANDALONE -> Phrase.of("plan.quorum.standalone");
             case LOST -> Phrase.of("plan.quorum.lost", now.online(), now.voters());
             case SAFE, NONE_TO_SPARE -> {
+                if (losesVoter(forecast)) {
+                    yield Phrase.of("plan.quorum.shrinks", member, now.online(), now.voters());
+                }
                 var afterwards =
-                        down.equals(now)
-                                ? Phrase.of("plan.quorum.noVoter", member)
-                                : ifDown(member, forecast);
+                        down.equals(now) ? withoutVote(member, forecast) : ifDown(member, forecast);
                 yield Phrase.of("plan.quorum.stays", now.online(), now.voters(), afterwards);
             }
         };
+    }
+
+    /// Returns whether the evacuation takes the member's vote, and no other member gets it.
+    private static boolean losesVoter(QuorumForecast forecast) {
+        return forecast.afterwards().voters() < forecast.now().voters();
+    }
+
+    private static Phrase withoutVote(String member, QuorumForecast forecast) {
+        return forecast.promoted()
+                .map(promoted -> Phrase.of("plan.quorum.passes", member, promoted))
+                .orElseGet(() -> Phrase.of("plan.quorum.noVoter", member));
     }
 
     private static Phrase ifDown(String member, QuorumForecast forecast) {
@@ -119,6 +131,6 @@ public final class QuorumTexts {
         if (forecast.afterwards().state() == Quorum.State.LOST) {
             return Tone.DANGER;
         }
-        return forecast.ifDown().holds() ? Tone.OK : Tone.CAUTION;
+        return forecast.ifDown().holds() && !losesVoter(forecast) ? Tone.OK : Tone.CAUTION;
     }
 }
