@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.members.AbsentMembers;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 ///
 /// @param undoes whether this edit undoes an earlier one
 /// @param cautions what the new roles mean for the database
-/// @param obstacles why the new roles or keys are refused
+/// @param obstacles why the edit is refused
 public record MemberEdit(
         List<Change> changes,
         StockCommands commands,
@@ -71,6 +72,10 @@ public record MemberEdit(
                         .toList();
         if (!unmarked.isEmpty()) {
             return new MemberEdit(changes, commands, undoes, List.of(), unmarked);
+        }
+        var absent = AbsentMembers.toEdit(image, changes.stream().map(Change::member).toList());
+        if (!absent.isEmpty()) {
+            return new MemberEdit(changes, commands, undoes, List.of(), absent);
         }
         var roles = RoleEffect.of(image, changes);
         var effect = roles.effect().stream().toList();

@@ -35,6 +35,23 @@ public final class AbsentMembers {
                 : refused(draft, image);
     }
 
+    /// Returns why members cannot be edited. LXD 5.21 and 6 forward an edit to the member itself.
+    public static List<Remark> toEdit(ClusterImage image, List<String> members) {
+        var silent =
+                members.stream()
+                        .filter(name ->
+                                image.member(name).filter(MemberImage::isSilent).isPresent())
+                        .toList();
+        return silent.isEmpty() || !image.server().has("clustering_restore_skip_mode")
+                ? List.of()
+                : List.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of(
+                                        "members.absent.edit",
+                                        Phrase.firstOf(silent, NAMED, ", "))));
+    }
+
     private static PlannedChange refused(PlannedChange draft, ClusterImage image) {
         var names =
                 image.members().stream()
