@@ -234,9 +234,14 @@ final class EvacuationCautions {
         }
 
         /// Returns whether the server is certain to refuse the action. For the live migration of a
-        /// container it is not certain: the API does not show whether the host has CRIU.
+        /// container it is not certain, since the API does not show whether the host has CRIU; but
+        /// LXD 6.9 has none for containers.
         static boolean isCertain(ClusterImage image, Instance instance, EvacuationAction action) {
-            return of(image, instance, action).filter(Refusal.NOT_STATEFUL::equals).isPresent();
+            return of(image, instance, action)
+                    .filter(one ->
+                            one == Refusal.NOT_STATEFUL
+                                    || image.server().has("clustering_evacuation_force"))
+                    .isPresent();
         }
 
         private static Optional<Refusal> live(Instance instance, boolean stateful) {

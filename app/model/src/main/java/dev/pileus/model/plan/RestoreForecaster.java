@@ -145,6 +145,7 @@ record RestoreForecaster(
     private boolean isRefused(Instance instance) {
         var action = new ActionRule(image).decide(instance, EvacuationMode.AUTOMATIC).action();
         return action == EvacuationAction.LIVE_MIGRATE
+                && instance.isVirtualMachine()
                 && EvacuationCautions.RefusedActions.isCertain(image, instance, action);
     }
 

@@ -162,6 +162,18 @@ class EvacuationPlanTest {
     }
 
     @Test
+    void lxd6EndsAtAContainerThatShouldMoveLive() {
+        var scene =
+                Scene.of(Software.LXD_6_9, "m1", "m2", "m3")
+                        .add(running("a").with("cluster.evacuate", "live-migrate"))
+                        .running("m1", "b");
+
+        assertThat(meanwhile(plan(scene)))
+                .isEqualTo(Map.of("a", UserImpact.LEFT_RUNNING, "b", UserImpact.LEFT_RUNNING));
+        assertThat(SafeToReboot.of(scene.image(), "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
+    }
+
+    @Test
     void containersHardlyMoveLive() {
         var scene =
                 Scene.of(Software.INCUS_6_0_4, "m1", "m2")
