@@ -168,8 +168,7 @@ record ServerRules(
                 : List.of(RestoreMode.EVERYTHING);
     }
 
-    /// How a server handles an instance without an eligible target (contract 11.2,
-    /// API-DIFFERENCES).
+    /// How a server handles an instance without an eligible target (contract 11.2).
     public enum NoTargetRule {
         /// Incus 6.0.3 to 7.3: an instance without a target fails the evacuation. The member goes
         /// back to Online, and instances stopped so far stay stopped.
