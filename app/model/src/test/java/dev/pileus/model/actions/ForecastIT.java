@@ -13,6 +13,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -74,7 +75,10 @@ class ForecastIT {
     @Test
     @RealLxd
     void onLxd() {
-        compare(LxdCluster::start, false);
+        // With a shorter threshold, a busy LXD takes running members for offline.
+        compare(
+                options -> LxdCluster.start(options.offlineThreshold(Duration.ofSeconds(20))),
+                false);
     }
 
     @Test
