@@ -1,6 +1,7 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
@@ -104,6 +105,11 @@ record RestoreForecaster(
             addUnlessEmpty(cautions, away, Caution.StayAway::new);
         } else {
             holders(away, cautions);
+            var unlisted = image.instances().stream().filter(this::hasUnknownOrigin).toList();
+            addUnlessEmpty(
+                    cautions,
+                    unlisted,
+                    keys -> new Caution.Uncertain(List.of(new Doubt.InstanceStates(keys))));
             addUnlessEmpty(
                     cautions,
                     away.stream().filter(this::isRefused).toList(),
@@ -140,6 +146,14 @@ record RestoreForecaster(
                                 Collectors.mapping(InstanceKey::of, Collectors.toList())))
                 .forEach((holder, instances) ->
                         cautions.add(new Caution.HolderOffline(instances, holder)));
+    }
+
+    /// Servers list the instances of an offline member without their settings, and still try to
+    /// bring back those that were evacuated from here.
+    private boolean hasUnknownOrigin(Instance instance) {
+        return instance.statusCode() == StatusCode.ERROR
+                && instance.config().isEmpty()
+                && !instance.location().equals(member);
     }
 
     private boolean isRefused(Instance instance) {

@@ -9,6 +9,7 @@ import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -126,6 +127,8 @@ final class CapacityRules {
         for (var caution : plan.plan().cautions()) {
             boolean own =
                     caution instanceof Caution.OthersInMaintenance
+                            || (caution instanceof Caution.Uncertain
+                                    && plan.plan() instanceof RestorePlan)
                             || (caution instanceof Caution.OriginElsewhere(_, var origin)
                                     && turn.contains(origin));
             var risk = StartRisk.of(caution);

@@ -6,6 +6,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Operation;
+import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
@@ -16,6 +17,7 @@ import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FailureImpact;
@@ -96,6 +98,7 @@ final class ForecastTrial implements AutoCloseable {
                     "The image did not settle: "
                             + List.of(
                                     last.unread(),
+                                    "forwards shown: " + forwards.isShownBy(last),
                                     last.members().stream()
                                             .map(one ->
                                                     List.of(
@@ -272,7 +275,9 @@ final class ForecastTrial implements AutoCloseable {
                     eventually(() -> database.quorum().survives() >= promised.survives()),
                     promised + ", but " + database.quorum());
         }
-        if (result.completed() && onBridge.remove(member)) {
+        if (result.completed()
+                && image.server().product() == Product.INCUS
+                && onBridge.remove(member)) {
             // Without its bridge the daemon could not start again.
             expect(
                     eventually(() ->
@@ -318,6 +323,11 @@ final class ForecastTrial implements AutoCloseable {
             return false;
         }
         var result = run(image, new MaintenancePlan(plan, commands(image)));
+        if (!result.completed()
+                && plan.cautions().stream().anyMatch(ForecastTrial::namesUnlistedInstances)) {
+            tally.note("restore failed at an offline member, as cautioned");
+            return true;
+        }
         compareEnding(plan, result);
         var now = instances();
         for (var one : plan.returning()) {
@@ -342,6 +352,11 @@ final class ForecastTrial implements AutoCloseable {
                                         .isPresent(),
                                 key + " did not start"));
         return true;
+    }
+
+    private static boolean namesUnlistedInstances(Caution caution) {
+        return caution instanceof Caution.Uncertain(var doubts)
+                && doubts.getFirst() instanceof Doubt.InstanceStates;
     }
 
     /// Shuts a member down if the console says that the database survives.

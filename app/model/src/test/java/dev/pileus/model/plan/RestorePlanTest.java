@@ -4,6 +4,7 @@ import static dev.pileus.model.plan.Guest.running;
 import static dev.pileus.model.plan.Guest.stopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
@@ -80,6 +81,20 @@ class RestorePlanTest {
 
         assertThat(plan(scene).cautions())
                 .contains(new Caution.HolderOffline(List.of(key("a")), "m2"));
+    }
+
+    @Test
+    void doubtsInstancesThatAreListedWithoutTheirOrigin() {
+        var scene =
+                Scene.of(Software.LXD_6_9, "m1", "m2", "m3")
+                        .status("Evacuated", "m1")
+                        .status("Offline", "m2")
+                        .add(stopped("a").on("m2").status(StatusCode.ERROR));
+
+        assertThat(plan(scene).cautions())
+                .containsExactly(
+                        new Caution.Uncertain(
+                                List.of(new Doubt.InstanceStates(List.of(key("a"))))));
     }
 
     @Test
