@@ -303,16 +303,22 @@ class RollingIT {
                             run.hold()
                                     .filter(hold -> hold.commands().containsKey("m2"))
                                     .isPresent());
-            cluster.stopDaemon("m2");
-            cluster.startDaemon("m2");
-            var asking =
-                    until(
-                            runner,
-                            run ->
-                                    run.hold()
-                                            .filter(hold -> hold.choices().contains(Choice.CONFIRM))
-                                            .isPresent());
-            assertThat(runner.choose(asking.hold().orElseThrow(), Choice.CONFIRM)).isTrue();
+            if (cluster.hasExtension("cluster_member_state")) {
+                // From LXD 5.21 on, the uptime proves it.
+                hosts.rebootWithNewUptime("m2");
+            } else {
+                cluster.stopDaemon("m2");
+                cluster.startDaemon("m2");
+                var asking =
+                        until(
+                                runner,
+                                run ->
+                                        run.hold()
+                                                .filter(hold ->
+                                                        hold.choices().contains(Choice.CONFIRM))
+                                                .isPresent());
+                assertThat(runner.choose(asking.hold().orElseThrow(), Choice.CONFIRM)).isTrue();
+            }
 
             finished(runner);
             assertThat(other.marker()).isEmpty();
