@@ -34,7 +34,8 @@ class LxdEvacuationIT {
             assertThat(cluster.lxc("list", "grouped", "-f", "csv", "-c", "L")).isEqualTo("m1");
             trial.settledImage();
 
-            assertThat(trial.evacuate("m1")).isTrue();
+            // LXD 5.0 chooses m2 for the limited instance, and then refuses it.
+            assertThat(trial.underFault(() -> trial.evacuate("m1"))).isTrue();
 
             assertThat(trial.takeMismatches()).isEmpty();
         }

@@ -98,6 +98,9 @@ final class RandomOperator {
         kinds.add(AUTOSTART);
         if (cluster.hasExtension("clustering_restore_skip_mode")) {
             kinds.add(List.of("-c", "volatile.cluster.group=g"));
+        } else {
+            // LXD 5.0 fails at a restricted project, which LxdEvacuationIT covers.
+            kinds.removeIf(kind -> kind.contains(PROJECT));
         }
         if (cluster.hasExtension("instance_placement_groups")) {
             for (var rigor : List.of("strict", "permissive")) {

@@ -174,6 +174,17 @@ class EvacuationPlanTest {
     }
 
     @Test
+    void lxd50FailsAtAMemberThatTheProjectMayNotUse() {
+        var scene =
+                Scene.of(Software.LXD_5_0, "m1", "m2", "m3")
+                        .groups("m3", "gpu")
+                        .projectOn("default", "gpu")
+                        .running("m1", "a");
+
+        assertThat(meanwhile(plan(scene))).isEqualTo(Map.of("a", UserImpact.STOPPED_BY_FAILURE));
+    }
+
+    @Test
     void containersHardlyMoveLive() {
         var scene =
                 Scene.of(Software.INCUS_6_0_4, "m1", "m2")

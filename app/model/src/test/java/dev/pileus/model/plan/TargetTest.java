@@ -167,7 +167,6 @@ class TargetTest {
                         .groups("m3", "gpu")
                         .projectOn("default", "gpu")
                         .running("m1", "a");
-        assertThat(targets(scene)).containsExactly(new MovesTo("m2"));
 
         assertThat(targets(scene.extension("clustering_restore_skip_mode")))
                 .containsExactly(new MovesTo("m3"));

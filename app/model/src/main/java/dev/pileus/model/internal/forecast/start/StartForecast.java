@@ -72,6 +72,7 @@ public final class StartForecast {
                         new PoolRoomCheck(image, residents),
                         new AttachedVolumeCheck(image),
                         new RestoreBackupCheck(image),
+                        new ProjectGroupCheck(image),
                         new NetworkStatusCheck(image, availability, usage),
                         new HostDeviceCheck(image, usage),
                         new ProxyPortCheck(placed),
