@@ -125,7 +125,7 @@ final class ForecastTrial implements AutoCloseable {
                         && image.members().stream()
                                 .allMatch(one ->
                                         down.contains(one.name()) ? one.isSilent() : one.answers());
-        if (!settled && !image.unread().isEmpty()) {
+        if (!settled && (!image.unread().isEmpty() || !forwards.isShownBy(image))) {
             live.refresh();
         }
         return settled;
