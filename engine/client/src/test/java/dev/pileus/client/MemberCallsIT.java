@@ -112,7 +112,8 @@ class MemberCallsIT {
                     .isInstanceOf(ClientException.class)
                     .hasMessageContaining("GET /1.0/cluster/members/no such/member")
                     .hasMessageContaining("https://127.0.0.1:")
-                    .hasMessageContaining("not found (404)")
+                    .hasMessageContaining("not found")
+                    .hasMessageContaining("(404)")
                     .extracting(e -> ((ClientException) e).failure())
                     .isInstanceOf(Failure.Refused.class);
         }
@@ -229,7 +230,11 @@ class MemberCallsIT {
         }
 
         @Test
-        void cannotTellHowLoadedAMemberIs() {
+        void tellsHowLoadedAMemberIsOnlyWithTheExtension() {
+            if (client.server().get().has("cluster_member_state")) {
+                assertThat(client.members().state("m2").sysinfo().totalRam()).isPositive();
+                return;
+            }
             assertThatThrownBy(() -> client.members().state("m2"))
                     .isInstanceOfSatisfying(
                             ClientException.class, e -> assertThat(e.isRefusal(501)).isTrue());
