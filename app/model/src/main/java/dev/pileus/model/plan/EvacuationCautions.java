@@ -3,6 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.Caution.Refusal;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
@@ -240,7 +241,8 @@ final class EvacuationCautions {
             return of(image, instance, action)
                     .filter(one ->
                             one == Refusal.NOT_STATEFUL
-                                    || image.server().has("clustering_evacuation_force"))
+                                    || new InternalCapabilities(image.server())
+                                            .refusesLiveContainers())
                     .isPresent();
         }
 

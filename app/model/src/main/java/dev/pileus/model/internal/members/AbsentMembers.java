@@ -35,14 +35,14 @@ public final class AbsentMembers {
                 : refused(draft, image);
     }
 
-    /// Returns why members cannot be edited. LXD 5.21 and 6 forward an edit to the member itself.
+    /// Returns why members cannot be edited.
     public static List<Remark> toEdit(ClusterImage image, List<String> members) {
         var silent =
                 members.stream()
                         .filter(name ->
                                 image.member(name).filter(MemberImage::isSilent).isPresent())
                         .toList();
-        return silent.isEmpty() || !image.server().has("clustering_restore_skip_mode")
+        return silent.isEmpty() || !new InternalCapabilities(image.server()).forwardsMemberEdits()
                 ? List.of()
                 : List.of(
                         new Remark(

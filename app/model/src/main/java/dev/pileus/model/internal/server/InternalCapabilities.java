@@ -42,6 +42,21 @@ public record InternalCapabilities(Server server) {
         return server.product() != Product.PILEUS;
     }
 
+    /// Returns whether the edit of a member is forwarded to it, as on LXD 5.21 and 6.
+    public boolean forwardsMemberEdits() {
+        return server.has("clustering_restore_skip_mode");
+    }
+
+    /// Returns whether no container migrates live, even with CRIU, as on LXD 6.9.
+    public boolean refusesLiveContainers() {
+        return server.has("clustering_evacuation_force");
+    }
+
+    /// Returns whether even an evacuation or restore fails at a member outside a project's groups.
+    public boolean checksProjectGroupsOnArrival() {
+        return server.product() == Product.LXD;
+    }
+
     /// Returns whether a removal copies a member's images whatever the number of replicas is.
     public boolean savesImagesOnRemoval() {
         return server.product() == Product.PILEUS;

@@ -1,9 +1,9 @@
 package dev.pileus.model.internal.forecast.start;
 
 import dev.pileus.api.Flags;
-import dev.pileus.api.Product;
 import dev.pileus.api.Project;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,8 @@ record ProjectGroupCheck(ClusterImage image) implements StartCheck {
 
     @Override
     public boolean concerns(Arrival arrival) {
-        return image.server().product() == Product.LXD && arrival.moves();
+        return new InternalCapabilities(image.server()).checksProjectGroupsOnArrival()
+                && arrival.moves();
     }
 
     @Override
