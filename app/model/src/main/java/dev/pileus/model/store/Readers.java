@@ -177,8 +177,7 @@ final class Readers implements AutoCloseable {
         var asked = holder.time().instant();
         var listed = source.operations();
         // A list omits the operations of a member that does not answer. Asks that member before
-        // they
-        // are dropped, or it would seem idle, and safe to reboot, until its next ping.
+        // they are dropped, or it would seem idle, and safe to reboot, until its next ping.
         for (var member : operations.membersOmitted(listed, asked)) {
             if (holder.image().member(member).filter(MemberImage::answers).isPresent()
                     && !watch.ping(member)) {
