@@ -19,7 +19,8 @@ record WantedCopy(TransferSurvey survey) {
     /// those that it does not know.
     private static final Pattern OF_IDENTITY =
             Pattern.compile(
-                    "volatile\\.(apply_template|cloud-init\\.instance-id|uuid|.+\\.(hwaddr|name))");
+                    "volatile\\.(apply_template|cloud-init\\.instance-id|uuid|bus\\.mode"
+                            + "|.+\\.(hwaddr|name|bus))");
 
     /// Returns the request for the copy. LXD 6.8 and later apply that of a refresh as an update, so
     /// it has the earlier copy's volatile keys, and its marker in case the refresh is interrupted.

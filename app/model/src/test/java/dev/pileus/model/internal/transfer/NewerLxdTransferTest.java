@@ -38,6 +38,15 @@ class NewerLxdTransferTest {
     }
 
     @Test
+    void aMoveKeepsTheSlotsOfTheDevices() {
+        var slotted = WEB.with("volatile.bus.mode", "persistent").with("volatile.eth0.bus", "7");
+
+        assertThat(new WantedCopy(survey(Kind.MOVE, slotted, cluster())).definition().config())
+                .containsEntry("volatile.bus.mode", "persistent")
+                .containsEntry("volatile.eth0.bus", "7");
+    }
+
+    @Test
     void onlyAnArchiveTranslatesSnapshots() {
         assertThat(withSnapshot(Kind.COPY, "limits.cpu").mode()).isEqualTo(Mode.AUTO);
         assertThat(withSnapshot(Kind.COPY, "security.secureboot").mode()).isEqualTo(Mode.ARCHIVE);

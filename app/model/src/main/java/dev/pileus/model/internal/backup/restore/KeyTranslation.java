@@ -29,8 +29,12 @@ public record KeyTranslation(
 
     private static final String INSTANCE = "instance";
 
-    /// Links a snapshot to those that LXD 6 has taken of the attached volumes with it.
-    private static final String VOLUME_SNAPSHOTS = "volatile.attached_volumes";
+    /// Matches volatile keys of the instance that only some servers have: the link to snapshots of
+    /// its volumes, a pending reset of its firmware variables, and the owners and PCI slots of its
+    /// devices. A guest names its network interfaces by their slots.
+    private static final Pattern PORTABLE_IF_LISTED =
+            Pattern.compile(
+                    "volatile\\.(attached_volumes|apply_nvram|bus\\.mode|.+\\.(bus|devlxd\\.owner))");
 
     /// Matches keys that servers accept although their metadata may lack them.
     private static final Pattern UNLISTED =
@@ -120,22 +124,21 @@ public record KeyTranslation(
             return Optional.of(key);
         }
         if (key.startsWith("volatile.")) {
-            boolean links =
-                    key.equals(VOLUME_SNAPSHOTS)
-                            && known.getOrDefault(entity, Set.of()).contains(key);
-            return Optional.of(key).filter(_ -> links || PORTABLE.matcher(key).matches());
+            boolean listed = PORTABLE_IF_LISTED.matcher(key).matches() && lists(entity, key);
+            return Optional.of(key).filter(_ -> listed || PORTABLE.matcher(key).matches());
         }
         var name =
                 key.replaceFirst("^security\\.(devlxd|guestapi)", "security." + guestApi)
                         .replace("syscalls.blacklist", "syscalls.deny")
                         .replace("syscalls.whitelist", "syscalls.allow");
-        var keys = known.get(entity);
         return Optional.of(name)
                 .filter(_ -> !firmware.lacks(name))
-                .filter(_ ->
-                        keys == null
-                                || keys.contains(name)
-                                || keys.stream().anyMatch(one -> fits(name, one)));
+                .filter(_ -> !known.containsKey(entity) || lists(entity, name));
+    }
+
+    private boolean lists(String entity, String key) {
+        var keys = known.getOrDefault(entity, Set.of());
+        return keys.contains(key) || keys.stream().anyMatch(one -> fits(key, one));
     }
 
     private static boolean fits(String name, String template) {

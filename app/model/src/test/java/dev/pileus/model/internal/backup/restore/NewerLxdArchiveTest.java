@@ -110,6 +110,21 @@ class NewerLxdArchiveTest {
         assertThat(TO_INCUS.apply("instance", link)).isEmpty();
     }
 
+    @Test
+    void keepsTheSlotsAndAPendingFirmwareResetWhereTheTargetKnowsThem() {
+        var machine =
+                Map.of(
+                        "volatile.bus.mode", "persistent",
+                        "volatile.eth0.bus", "7",
+                        "volatile.apply_nvram", "true");
+        var listed = Set.of("volatile.bus.mode", "volatile.<name>.bus", "volatile.apply_nvram");
+        var toLxd =
+                new KeyTranslation(Map.of("instance", listed), "devlxd", FirmwareKeys.BOOT_MODE);
+
+        assertThat(toLxd.apply("instance", machine)).isEqualTo(machine);
+        assertThat(TO_INCUS.apply("instance", machine)).isEmpty();
+    }
+
     private byte[] upload(String index, KeyTranslation keys) throws Exception {
         var folder = Files.createDirectories(directory.resolve("backup"));
         Files.writeString(folder.resolve("index.yaml"), index);
