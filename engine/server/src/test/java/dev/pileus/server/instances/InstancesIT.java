@@ -138,6 +138,11 @@ class InstancesIT {
         incus("create", "busybox", "c1", "-q", "-c", "user.a=b");
         incus("snapshot", "create", "c1", "s");
         Files.writeString(rootfs("c1").resolve("etc/note"), "later");
+        var malformed =
+                """
+                {"name":"whole","source":{"type":"copy","source":"c1","allow_inconsistent":"x"}}\
+                """;
+        assertRefused("wrong type", "query", "-X", "POST", "-d", malformed, "/1.0/instances");
         incus("copy", "c1", "whole");
         incus("copy", "c1/s", "earlier");
         assertThat(rootfs("whole").resolve("etc/note")).hasContent("later");
