@@ -176,7 +176,9 @@ class MemberLossIT {
                     .until(() -> shows(Swatch.RUNNING, member, window) == populated());
             assertThat(window.card(member).status()).isEqualTo("Online");
             assertThat(window.card(member).message()).isEqualTo("Fully operational");
-            assertThat(window.texts("#card-" + member, ".member-condition")).isEmpty();
+            await(member + " answers")
+                    .atMost(NOTICED)
+                    .until(() -> window.texts("#card-" + member, ".member-condition").isEmpty());
         }
 
         /// Whether a colour is on the card of a member.
