@@ -134,6 +134,7 @@ class FilesIT {
                     .until(() ->
                             fetched(files, "/site/index.html").equals("edited in the console"));
             window.look("/");
+            window.awaitNames("site");
 
             window.click("#files-newFolder");
             window.write("a new one\n");
