@@ -139,6 +139,49 @@ class HealthChecksIT {
         }
     }
 
+    /// The warnings behind the last findings are worded differently from version to version.
+    @Test
+    @RealLxd
+    void findsWhatIsWrongWithLxd() throws Exception {
+        try (var cluster = LxdCluster.start(ClusterOptions.size(2).inNamespaces());
+                var api = Peers.overSocket(cluster, "m1")) {
+            var share = Files.createDirectory(cluster.root().resolve("share"));
+            var disk = Files.createDirectory(cluster.root().resolve("disk"));
+            for (var line :
+                    List.of(
+                            "config set core.metrics_authentication=false",
+                            "storage create half dir --target m1",
+                            "network create half --target m1",
+                            "storage create data dir --target m1",
+                            "storage create data dir --target m2 source=" + disk,
+                            "storage create data dir",
+                            "init busybox db --target m2 -c boot.autostart=true",
+                            "config device add db share disk path=/mnt source=" + share)) {
+                cluster.client(line.split(" "));
+            }
+            cluster.stopDaemon("m2");
+            awaitFindings(api, "MEMBER_OFFLINE error m2");
+            Files.delete(share);
+            Files.move(disk, cluster.root().resolve("unplugged"));
+            cluster.startDaemon("m2");
+            // The warning of LXD 5.0 does not name the pool.
+            awaitLines(
+                    api,
+                    lines ->
+                            assertThat(lines)
+                                    .map(line -> line.replace("pool@m2", "pool:data"))
+                                    .containsExactlyInAnyOrder(
+                                            "FEW_VOTERS warning cluster",
+                                            "METRICS_OPEN warning cluster",
+                                            "PRIVILEGED warning db",
+                                            "WOULD_STOP note db",
+                                            "HALF_CREATED error pool:half",
+                                            "HALF_CREATED error network:half",
+                                            "HALF_CREATED error pool:data",
+                                            "AUTOSTART_FAILED warning db"));
+        }
+    }
+
     private static ClusterOptions racks() {
         return ClusterOptions.size(3)
                 .failureDomain("m1", "rack-a")
