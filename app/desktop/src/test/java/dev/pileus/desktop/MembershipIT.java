@@ -127,7 +127,8 @@ class MembershipIT {
             window.awaitSaid("Remove m4 from the cluster");
             window.awaitSaid("default/data");
             window.photograph("remove-" + product);
-            if (cluster instanceof LxdCluster) {
+            boolean movesVolumes = cluster.hasExtension("cluster_internal_custom_volume_copy");
+            if (!movesVolumes) {
                 window.awaitSaid("default/data would stay on m4");
                 window.click("#plan-cancel");
                 cluster.client("storage", "volume", "delete", "default", "data");
@@ -157,7 +158,7 @@ class MembershipIT {
                         .matches("w1,RUNNING,m[123]");
                 cluster.client("delete", "w1", "--force");
             }
-            if (!(cluster instanceof LxdCluster)) {
+            if (movesVolumes) {
                 cluster.client("storage", "volume", "delete", "default", "data");
                 cluster.client("storage", "volume", "delete", "default", "late");
             }
