@@ -70,8 +70,16 @@ final class EventRouter {
     }
 
     /// Rereads the members on every event of a member operation such as an evacuation, since older
-    /// servers send the lifecycle event before they change the member's status.
+    /// servers send the lifecycle event before they change the member's status. LXD 6 changes pools
+    /// and networks in operations, and sends no lifecycle event for a failure or for the last step
+    /// of a creation.
     private static Set<Part> byOperation(Operation operation) {
+        if (operation.isFinished() && operation.description().endsWith(" network")) {
+            return EnumSet.of(Part.NETWORKS);
+        }
+        if (operation.isFinished() && operation.description().endsWith(" storage pool")) {
+            return EnumSet.of(Part.POOLS);
+        }
         var ofMember = OperationKind.of(operation).isOnMember();
         return ofMember ? EnumSet.of(Part.MEMBERS) : EnumSet.noneOf(Part.class);
     }
