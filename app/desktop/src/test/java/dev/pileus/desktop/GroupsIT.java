@@ -232,6 +232,7 @@ class GroupsIT {
         return groups.stream()
                 .filter(group -> group.name().equals(name))
                 .flatMap(group -> group.members().stream())
+                .sorted() // LXD 6 lists them in the order of their arrival.
                 .toList();
     }
 }
