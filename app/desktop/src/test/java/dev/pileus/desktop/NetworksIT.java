@@ -87,7 +87,9 @@ class NetworksIT {
             begin(window, "shared", "macvlan");
             window.type("#parent-m1", "eth78");
             window.type("#parent-m2", "eth78");
-            createsAndDeletes(window, "shared", () -> addLink("eth78"), UNUSED);
+            // LXD 5.21 and 6 report the state of the parent.
+            var state = lxd.hasExtension("metadata_configuration") ? "Down · MTU 1500" : UNUSED;
+            createsAndDeletes(window, "shared", () -> addLink("eth78"), state);
         } finally {
             deleteLink("eth78");
         }
