@@ -1,5 +1,7 @@
 package dev.pileus.model.actions;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.Quorum;
@@ -11,6 +13,7 @@ import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -233,11 +236,18 @@ final class RandomOperator {
                 .filter(one ->
                         one.answers()
                                 && one.member().roles().contains(MemberRole.CONTROL_PLANE) == holds)
-                .forEach(one ->
-                        cluster.client(
-                                "cluster", "role", verb, one.name(), MemberRole.CONTROL_PLANE));
+                .forEach(one -> sendControlPlane(verb, one.name()));
         trial.awaitRoles();
         return Optional.of(verb + " control-plane on");
+    }
+
+    /// Repeats the change while it meets the votes that an earlier one has set in motion.
+    private void sendControlPlane(String verb, String member) {
+        await(verb + " control-plane")
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("ETag"))
+                .untilAsserted(() ->
+                        cluster.client("cluster", "role", verb, member, MemberRole.CONTROL_PLANE));
     }
 
     private static boolean canSpare(ClusterImage image, MemberImage member) {
