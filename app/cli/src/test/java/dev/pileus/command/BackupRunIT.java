@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,10 +168,17 @@ config device add db data disk pool=default source=data path=/data --project sho
         }
         assertThat(backups.client("query /1.0/instances/db/backups?project=shop"))
                 .doesNotContain("backups");
+        var omitted =
+                new ArrayList<>(
+                        List.of(
+                                "shared_volume default/default/Data@m1",
+                                "shared_volume default/default/data@m1"));
+        if (cluster.hasExtension("backup_metadata_version")) {
+            // No running instance can list the volume, whose export may lack files.
+            omitted.add("unlisted default/default/data@m2");
+        }
         assertThat(BackupFixture.omissions(backups.latest()))
-                .containsExactlyInAnyOrder(
-                        "shared_volume default/default/Data@m1",
-                        "shared_volume default/default/data@m1");
+                .containsExactlyInAnyOrderElementsOf(omitted);
         assertThat(backups.incomplete(backups.run("web", "gone")))
                 .containsExactly("unmatched gone");
         namesAPartialView(backups);
