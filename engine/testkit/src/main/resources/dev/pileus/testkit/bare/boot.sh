@@ -77,6 +77,7 @@ mount_kernel() {
 
 # Deletes the programs that shut a machine down from the host's overlay, and installs the kit's own under their names.
 replace_systemd() {
+    # shellcheck disable=SC2016 # The shell in the new root expands these.
     chroot "$new" bash -ec 'rm -f {/usr,}/{bin,sbin}/{systemctl,reboot,shutdown,poweroff,halt,telinit,init} /lib/systemd/systemd{,-shutdown}
         for name in reboot shutdown poweroff halt; do ln -s /usr/bin/systemctl /usr/sbin/$name; done'
     # each login would run this machine's, which may wait for a lock file that the overlay has preserved
