@@ -14,6 +14,7 @@ import dev.pileus.api.Operation;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -47,12 +48,25 @@ public final class InstanceCalls {
     /// @param canonical gets each instance as it arrives, on another thread; returns it or an equal
     ///   one
     public List<Instance> list(UnaryOperator<Instance> canonical) {
-        return list("1", new ListReader<>(Instance.class, canonical));
+        return once(list("1", new ListReader<>(Instance.class, canonical)));
     }
 
     /// Lists the instances with their runtime state. Slow for many, as each instance is queried.
     public List<Instance> listWithStates() {
-        return list("2", ListReader.of(Instance.class));
+        return once(list("2", ListReader.of(Instance.class)));
+    }
+
+    /// Drops a second entry of an instance. A server joins the lists of its members, and both ends
+    /// of a move may name the instance; only the end that has it can report it as running.
+    private static List<Instance> once(List<Instance> listed) {
+        var byName = LinkedHashMap.<List<String>, Instance>newLinkedHashMap(listed.size());
+        for (var one : listed) {
+            byName.merge(
+                    List.of(one.project(), one.name()),
+                    one,
+                    (first, second) -> second.isUp() && !first.isUp() ? second : first);
+        }
+        return byName.size() == listed.size() ? listed : List.copyOf(byName.values());
     }
 
     /// Lists the URLs of the backups that the server stores of an instance.

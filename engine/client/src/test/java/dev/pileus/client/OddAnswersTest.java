@@ -57,6 +57,20 @@ class OddAnswersTest {
     }
 
     @Test
+    void listsAnInstanceOnceThatBothEndsOfAMoveName() {
+        server.answersSync(
+                """
+                [{"name":"c5","project":"default","location":"m3","status_code":102},
+                 {"name":"c5","project":"default","location":"m3","status_code":103},
+                 {"name":"c5","project":"other","location":"m1","status_code":102}]
+                """);
+
+        assertThat(client.instances().list())
+                .extracting(one -> one.project() + " " + one.isUp())
+                .containsExactly("default true", "other false");
+    }
+
+    @Test
     void recognisesAnotherServerThatAnswersInTheSameEnvelopes() {
         server.answersSync("{\"ok\":true}");
         Failures.of(Failure.NotAServer.class, () -> client.server().get());
