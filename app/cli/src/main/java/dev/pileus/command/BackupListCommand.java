@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -41,7 +41,7 @@ final class BackupListCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = new BackupFolder(from);
+        var folder = BackupStores.of(from.toString(), invocation.directory());
         var backups =
                 id.isEmpty()
                         ? folder.list()
@@ -105,7 +105,7 @@ final class BackupListCommand extends ConsoleCommand {
     private static void describe(StoredBackup backup, ObjectNode entry, Messages messages) {
         entry.put("id", backup.id())
                 .put("state", backup.state().id())
-                .put("path", backup.directory().toString());
+                .put("path", backup.location());
         var problems = entry.putArray("problems");
         backup.problems().forEach(problem -> problems.add(messages.text(problem)));
         backup.manifest()

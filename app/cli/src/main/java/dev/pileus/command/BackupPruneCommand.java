@@ -2,9 +2,9 @@ package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupOwners;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         if (keep.policy().keepsAll() || from.toString().isEmpty()) {
             throw new CommandFailure(Phrase.of("retention.cli.noPolicy"), CommandFailure.USAGE);
         }
-        var folder = new BackupFolder(from);
+        var folder = BackupStores.of(from.toString(), invocation.directory());
         var owners = new BackupOwners(new BackupJournals(invocation.directory()));
         var chosen = chosen(folder.stream(), owners);
         var retention =

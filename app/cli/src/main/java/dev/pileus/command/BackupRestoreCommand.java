@@ -99,7 +99,11 @@ final class BackupRestoreCommand extends ConsoleCommand {
                         start,
                         settings);
         // Reports the faults of the folder before it connects.
-        BackupChoice.of(request.from(), request.selection(), invocation.clock())
+        BackupChoice.of(
+                        request.from(),
+                        invocation.directory(),
+                        request.selection(),
+                        invocation.clock())
                 .notices()
                 .forEach(invocation::warn);
         try (var cluster = connect.open(invocation)) {

@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -63,10 +64,13 @@ final class BackupRunCommand extends ConsoleCommand {
             }
             var journal = run.job(cluster).journal();
             if (afresh) {
-                journal.startAfresh(to);
+                journal.startAfresh(new BackupFolder(to));
             }
             return BackupExecution.recorded(
-                    journal.begin(to, request.settings().scope(), invocation.clock().instant()),
+                    journal.begin(
+                            new BackupFolder(to),
+                            request.settings().scope(),
+                            invocation.clock().instant()),
                     recorder -> run.take(cluster, recorder));
         }
     }
@@ -80,7 +84,10 @@ final class BackupRunCommand extends ConsoleCommand {
                         .find(connect.resolve(invocation))
                         .ifPresent(journal ->
                                 journal.recordFailure(
-                                        settings, failure.words(), invocation.clock().instant()));
+                                        new BackupFolder(to),
+                                        settings.scope(),
+                                        failure.words(),
+                                        invocation.clock().instant()));
             }
             throw failure;
         }

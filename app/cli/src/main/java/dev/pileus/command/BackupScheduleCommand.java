@@ -81,7 +81,7 @@ final class BackupScheduleCommand extends ConsoleCommand {
                     wanted.map(one -> chosen.map(one::named).orElseGet(() -> journal.withName(one)))
                             .orElseGet(() -> journal.select(chosen));
             if (afresh) {
-                journal.startAfresh(setup.path());
+                journal.startAfresh(job.store(setup.folder()));
             } else if (wanted.isEmpty()) {
                 setup.requireFolder();
             }

@@ -70,7 +70,12 @@ final class BackupTestCommand extends ConsoleCommand {
     protected int run(Invocation invocation) throws InterruptedException {
         var proof = new BackupProof(backups.location("latest"), request());
         // Reports the faults of the folder before it connects.
-        var _ = BackupChoice.of(proof.from(), RestoreSelection.EVERYTHING, invocation.clock());
+        var _ =
+                BackupChoice.of(
+                        proof.from(),
+                        invocation.directory(),
+                        RestoreSelection.EVERYTHING,
+                        invocation.clock());
         try (var cluster = connect.open(invocation)) {
             var facts = ClusterReading.facts(proof, cluster, invocation);
             var plan = Planner.plan(proof, facts);

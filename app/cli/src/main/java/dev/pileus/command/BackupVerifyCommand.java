@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -33,7 +33,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = new BackupFolder(from);
+        var folder = BackupStores.of(from.toString(), invocation.directory());
         var backups =
                 ids.isEmpty()
                         ? folder.list()
@@ -63,7 +63,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
         }
         invocation.println(Phrase.of("backup.verify.intact", backup.id()));
         // Reads the state again, since the verification may have cleared a mark of damage.
-        var current = new BackupFolder(from).read(String.valueOf(backup.directory().getFileName()));
+        var current = StoredBackup.read(backup.store(), backup.name());
         var remarks = current.remarks().stream().filter(one -> one.tone() != Tone.OK).toList();
         PlanText.remarks(remarks, invocation.messages()).forEach(invocation::println);
         return current.isComplete() || current.state() == StoredBackup.State.THINNED;

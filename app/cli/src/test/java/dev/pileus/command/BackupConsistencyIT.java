@@ -97,7 +97,7 @@ class BackupConsistencyIT {
                             "--after=echo later >/own/file",
                             "db");
             backups.client("delete --force db");
-            backups.client("import " + dependent.file(dependent.items().getFirst()));
+            backups.client("import " + dependent.file(dependent.items().getFirst()).name());
             assertThat(db.start().exec("cat", "/own/file").strip()).isEqualTo("then");
             assertThat(backups.client("storage volume list cow -f csv")).doesNotContain("pileus-");
         }
@@ -148,8 +148,9 @@ class BackupConsistencyIT {
         backups.client("project create copy -c features.profiles=false -c features.images=false");
         backups.client(
                 "storage volume import %s %s --project copy"
-                        .formatted(pool, backup.file(backup.items().getLast())));
-        backups.client("import " + backup.file(backup.items().getFirst()) + " --project copy");
+                        .formatted(pool, Path.of(backup.file(backup.items().getLast()).name())));
+        backups.client(
+                "import " + backup.file(backup.items().getFirst()).name() + " --project copy");
         assertOnlyTheUsersSnapshots(backups, pool, "copy");
 
         var copy = DataWorkload.of(backups.cluster(), "db").inProject("copy").start();
@@ -187,6 +188,6 @@ class BackupConsistencyIT {
     }
 
     private static String entries(StoredBackup backup) {
-        return Command.of("tar", "-tf", backup.file(backup.items().getFirst()).toString()).output();
+        return Command.of("tar", "-tf", backup.file(backup.items().getFirst()).name()).output();
     }
 }

@@ -122,7 +122,7 @@ class BackupFaultsIT {
         assertThat(status).isEqualTo(1);
         assertThat(BackupFixture.omissions(backups.latest()))
                 .contains("failed default/web", "unread /1.0/projects");
-        assertThat(backups.latest().directory().resolve("instances")).doesNotExist();
+        assertThat(Path.of(backups.latest().location()).resolve("instances")).doesNotExist();
     }
 
     @Test

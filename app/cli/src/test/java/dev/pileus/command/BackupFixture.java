@@ -63,7 +63,7 @@ record BackupFixture(RealCluster cluster, Path home, Path folder) {
     List<String> incomplete(InProcessCommand.Result result) {
         assertThat(result.status()).as(result.toString()).isEqualTo(1);
         assertThat(result.err()).contains("is incomplete");
-        assertThat(latest().directory().toString()).endsWith("-incomplete");
+        assertThat(latest().location()).endsWith("-incomplete");
         assertThat(verify(latest()).status()).isEqualTo(1);
         assertThat(verify(latest()).out()).contains("All files match", "is incomplete");
         return omissions(latest());

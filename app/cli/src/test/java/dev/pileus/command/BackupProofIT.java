@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.model.internal.backup.proof.ProofResult;
 import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.proof.ProofResults;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.IncusCluster;
@@ -100,7 +101,7 @@ class BackupProofIT {
             backups.client("config set uncheckable user.pileus.backup.test=/no/such/program");
             backups.client("config device add plain host disk path=/mnt/host source=" + home);
             var backup = backups.complete();
-            var archive = backup.directory().resolve("instances/default/changed.tar.gz");
+            var archive = Path.of(backup.location()).resolve("instances/default/changed.tar.gz");
             var bytes = Files.readAllBytes(archive);
             // Changes the time in the gzip header, which no server would notice.
             bytes[4] ^= 1;
@@ -220,7 +221,9 @@ class BackupProofIT {
     }
 
     private List<Verdict> verdicts(BackupFixture backups) {
-        return ProofResults.of(home.resolve("another console"), backups.folder()).read().stream()
+        return ProofResults.of(home.resolve("another console"), new BackupFolder(backups.folder()))
+                .read()
+                .stream()
                 .map(ProofResult::verdict)
                 .toList();
     }

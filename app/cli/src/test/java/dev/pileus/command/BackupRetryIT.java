@@ -155,7 +155,8 @@ class BackupRetryIT {
         startHeldAt("export", "--consistency=pause");
 
         var other = backups.into(home.resolve("other")).complete();
-        assertThat(entries(other.file(other.items().getFirst()))).doesNotContain("snapshots/");
+        assertThat(entries(Path.of(other.file(other.items().getFirst()).name())))
+                .doesNotContain("snapshots/");
         assertThat(backups.client("snapshot list web -f csv")).contains("pileus-backup-");
         assertThat(finish().status()).isZero();
         assertThat(backups.client("snapshot list web -f csv")).isBlank();
@@ -194,7 +195,7 @@ class BackupRetryIT {
     }
 
     private Path archive() {
-        return backups.latest().file(backups.latest().items().getFirst());
+        return Path.of(backups.latest().file(backups.latest().items().getFirst()).name());
     }
 
     private String entries() {

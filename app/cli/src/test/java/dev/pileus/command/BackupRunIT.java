@@ -88,7 +88,8 @@ config device add web host disk source=/usr/share path=/host
                     .extracting(BackupItem::file)
                     .containsExactly(
                             "instances/default/web.tar.gz", "volumes/default/default/m1/boot.iso");
-            assertThat(backup.file(backup.items().getLast())).hasSameBinaryContentAs(iso);
+            assertThat(Path.of(backup.file(backup.items().getLast()).name()))
+                    .hasSameBinaryContentAs(iso);
             assertThat(BackupFixture.omissions(backup))
                     .containsExactly(
                             "server_volume default/default/staging@m1", "host_disk default/web");
@@ -99,7 +100,7 @@ config device add web host disk source=/usr/share path=/host
             backups.client("delete web");
             assertThat(backups.client("storage volume list default -f csv"))
                     .doesNotContain(",own,");
-            backups.client("import " + backup.file(backup.items().getFirst()));
+            backups.client("import " + backup.file(backup.items().getFirst()).name());
             assertThat(backups.client("storage volume list default -f csv")).contains(",own,");
         }
     }
@@ -210,27 +211,21 @@ config device add db data disk pool=default source=data path=/data --project sho
                                     .endsWith("------"));
         }
         assertThat(
-                        Command.of(
-                                        "env",
-                                        "-C",
-                                        backup.directory().toString(),
-                                        "sha256sum",
-                                        "-c",
-                                        "SHA256SUMS")
+                        Command.of("env", "-C", backup.location(), "sha256sum", "-c", "SHA256SUMS")
                                 .output()
                                 .lines())
                 .hasSize(8);
 
         assertThat(backup.items())
                 .filteredOn(item ->
-                        Command.of("tar", "-xOf", backup.file(item).toString(), "backup/index.yaml")
+                        Command.of("tar", "-xOf", backup.file(item).name(), "backup/index.yaml")
                                 .output()
                                 .contains("user.mark: second"))
                 .extracting(BackupItem::label)
                 .containsExactly("default/default/data@m2");
 
         backups.client("delete -f web");
-        backups.client("import " + backup.file(backup.items().getFirst()));
+        backups.client("import " + backup.file(backup.items().getFirst()).name());
         assertThat(backups.client("file pull web/note -")).isEqualTo("kept");
         assertThat(backups.client("info web")).contains("before");
     }

@@ -37,7 +37,7 @@ class LastCopyIT {
 
         var thinned = new BackupFolder(backups.folder()).read(first.id());
         assertThat(thinned.items()).map(BackupItem::name).containsExactly("db", "data");
-        assertThat(first.directory()).doesNotExist();
+        assertThat(Path.of(first.location())).doesNotExist();
         assertThat(backups.pileus("backup", "list", "--from=" + backups.folder()).out())
                 .containsPattern(first.id() + " +Thinned");
         assertThat(backups.verify(thinned).toString())
@@ -47,7 +47,7 @@ class LastCopyIT {
                                         "sh",
                                         "-c",
                                         "cd \"$0\" && sha256sum -c SHA256SUMS",
-                                        thinned.directory().toString())
+                                        thinned.location())
                                 .output())
                 .hasLineCount(4);
 

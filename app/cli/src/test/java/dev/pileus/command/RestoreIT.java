@@ -97,10 +97,10 @@ class RestoreIT {
                                 .findFirst()
                                 .orElseThrow());
         options += " --yes --backup " + backup.id();
-        flipByte(archive);
+        flipByte(Path.of(archive.name()));
         assertThat(site.restore(1, options)).contains("checksum", "1 of 3 steps are done");
         assertThat(site.client("list -f csv -c n")).isEqualTo("web");
-        flipByte(archive);
+        flipByte(Path.of(archive.name()));
 
         assertThat(site.restore(0, options)).contains("left as they are now: files-twin");
 

@@ -137,7 +137,7 @@ class RestoreSettingsIT {
             more.prepare(site);
             site.backUp("");
 
-            var file = latest(site.folder()).directory().resolve("settings.json");
+            var file = Path.of(latest(site.folder()).location()).resolve("settings.json");
             assertThat(file).content().contains(SECRET);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
@@ -205,7 +205,7 @@ class RestoreSettingsIT {
     private void refusesWhatItCannotRestore(RestoreSite site) throws IOException {
         var backup = latest(site.folder());
         site.client("image delete golden --project shop");
-        var rootfs = backup.directory().resolve("images/" + image + ".rootfs");
+        var rootfs = Path.of(backup.location()).resolve("images/" + image + ".rootfs");
         Files.write(rootfs, new byte[(int) Files.size(rootfs)]);
         assertThat(site.restore(1, "--settings --yes --acknowledge")).contains(image + ".rootfs");
         assertThat(site.query("images?project=shop")).isEmpty();

@@ -68,7 +68,7 @@ class SeveralSchedulesIT {
         waitsForItsTurn(journal, offsite);
         assertThat(job(journal, "default")).contains("status=0");
 
-        var written = new BackupFolder(nas).read("latest").directory();
+        var written = Path.of(new BackupFolder(nas).read("latest").location());
         Files.move(written, home.resolve("away"));
         assertThat(job(journal, "default"))
                 .contains("status=1", "has lost the backups", "--start-afresh");

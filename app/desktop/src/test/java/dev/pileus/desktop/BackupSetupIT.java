@@ -80,7 +80,8 @@ class BackupSetupIT {
                                     ClusterImage.nothing());
             PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan));
             Files.move(
-                    new BackupFolder(offsite).read("latest").directory(), offsite.resolve("away"));
+                    Path.of(new BackupFolder(offsite).read("latest").location()),
+                    offsite.resolve("away"));
             window.show(connection);
             window.click("#nav-backups");
             window.awaitSaid("every day at 02:00");

@@ -9,6 +9,7 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.client.internal.exports.UploadSource;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -224,6 +225,18 @@ public final class BackupCalls {
             LongConsumer progress) {
         var options = Map.of("name", name, "type", StorageVolume.ISO);
         return upload(newVolume(project, pool, member), file, options, progress);
+    }
+
+    /// Uploads an ISO file that need not be local. Not API.
+    public Accepted importIso(
+            String project,
+            String pool,
+            String member,
+            UploadSource file,
+            String name,
+            LongConsumer progress) {
+        var options = Map.of("name", name, "type", StorageVolume.ISO);
+        return upload(newVolume(project, pool, member), Transfer.file(file, progress), options);
     }
 
     private static ApiRequest newVolume(String project, String pool, String member) {

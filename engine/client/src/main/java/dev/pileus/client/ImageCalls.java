@@ -5,6 +5,7 @@ import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.api.NewImage;
 import dev.pileus.api.Project;
+import dev.pileus.client.internal.exports.UploadSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import okhttp3.MultipartBody;
 import okhttp3.MultipartReader;
+import okhttp3.RequestBody;
 import org.jspecify.annotations.Nullable;
 
 /// Manages images and their aliases through `/1.0/images`.
@@ -107,18 +109,44 @@ public final class ImageCalls {
     /// @param progress receives the number of bytes sent so far, of both files together
     public Accepted upload(String project, Path metadata, Path rootfs, LongConsumer progress) {
         long first = metadata.toFile().length();
-        var name = String.valueOf(rootfs.getFileName());
+        return upload(
+                project,
+                String.valueOf(metadata.getFileName()),
+                Transfer.file(metadata, progress),
+                String.valueOf(rootfs.getFileName()),
+                Transfer.file(rootfs, done -> progress.accept(first + done)));
+    }
+
+    /// Uploads the one or two files of an image, which need not be local. Not API.
+    public Accepted uploadFiles(
+            String project, List<? extends UploadSource> files, LongConsumer progress) {
+        var first = files.getFirst();
+        var start = Transfer.file(first, progress);
+        if (files.size() == 1) {
+            return creation(project).put(start, Map.of()).accepted();
+        }
+        var rootfs = Transfer.file(files.getLast(), done -> progress.accept(first.size() + done));
+        return upload(project, fileName(first), start, fileName(files.getLast()), rootfs);
+    }
+
+    private static String fileName(UploadSource file) {
+        return file.name().substring(file.name().lastIndexOf('/') + 1);
+    }
+
+    private Accepted upload(
+            String project,
+            String metadataName,
+            RequestBody metadata,
+            String name,
+            RequestBody rootfs) {
         var body =
                 new MultipartBody.Builder()
                         .setType(MultipartBody.FORM)
-                        .addFormDataPart(
-                                "metadata",
-                                String.valueOf(metadata.getFileName()),
-                                Transfer.file(metadata, progress))
+                        .addFormDataPart("metadata", metadataName, metadata)
                         .addFormDataPart(
                                 name.matches(".*\\.(img|qcow2)") ? "rootfs.img" : "rootfs",
                                 name,
-                                Transfer.file(rootfs, done -> progress.accept(first + done)))
+                                rootfs)
                         .build();
         return creation(project).put(body, Map.of()).accepted();
     }

@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.client.internal.exports.DownloadReader;
+import dev.pileus.client.internal.exports.UploadSource;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -276,6 +277,10 @@ final class Transfer {
         } catch (IOException e) {
             throw disk(source, e);
         }
+    }
+
+    static RequestBody file(UploadSource source, LongConsumer progress) {
+        return new Content(OCTETS, source.size(), source::open, progress);
     }
 
     /// Returns a request body of unknown length, which is produced while it is sent.

@@ -136,7 +136,7 @@ public interface StepPlan extends PlannedChange {
     }
 
     /// Thrown when a step was started but did not complete.
-    final class FailedException extends RuntimeException {
+    class FailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Optional<Phrase> result;

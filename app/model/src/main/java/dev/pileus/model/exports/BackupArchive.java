@@ -72,7 +72,9 @@ public record BackupArchive(String name, String type) {
         }
         try (var channel = Files.newByteChannel(file)) {
             var bytes =
-                    new BufferedInputStream(ArchiveTransfer.reporting(channel, progress), BUFFER);
+                    new BufferedInputStream(
+                            ArchiveTransfer.reporting(Channels.newInputStream(channel), progress),
+                            BUFFER);
             bytes.mark(SIGNATURE);
             var signature = HexFormat.of().formatHex(bytes.readNBytes(SIGNATURE));
             bytes.reset();

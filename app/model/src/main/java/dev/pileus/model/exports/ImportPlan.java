@@ -12,6 +12,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.exports.ArchiveConversion;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
@@ -197,8 +198,10 @@ public record ImportPlan(
         private Accepted send(ServerApi server, LongConsumer sent) {
             var project = subject.project();
             var name = subject.name();
-            boolean converts = ArchiveConversion.isOfNewerLxd(file);
-            var converted = ArchiveConversion.writer(file, sent, UnaryOperator.identity());
+            boolean converts = ArchiveConversion.isOfNewerLxd(new ArchiveSource.Local(file));
+            var converted =
+                    ArchiveConversion.writer(
+                            new ArchiveSource.Local(file), sent, UnaryOperator.identity());
             if (subject instanceof Entity.Volume) {
                 var calls = server.backups();
                 return converts

@@ -161,7 +161,9 @@ final class DataSamples {
                                 Planner.read(backup, sources, source()),
                                 Set.of(),
                                 false),
-                        prune(new PruneRequest(folder.resolve("gone"), policy), from.folder()));
+                        prune(
+                                new PruneRequest(folder.resolve("gone"), policy),
+                                Path.of(from.folder())));
             }
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
@@ -172,7 +174,7 @@ final class DataSamples {
     private static Sample prune(PruneRequest request, Path backup) {
         var retention =
                 new Retention(
-                        new BackupFolder(request.folder()),
+                        new BackupFolder(Path.of(request.folder())),
                         request.retention(),
                         SamplePlans.CLOCK,
                         _ -> Optional.of("own"));

@@ -5,15 +5,14 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.job.BackupWatch;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
 import dev.pileus.model.internal.backup.proof.ProofResult;
 import dev.pileus.model.internal.backup.proof.ProofResults;
-import dev.pileus.model.internal.backup.store.BackupDefinitions;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,9 +31,9 @@ final class BackupBrowser {
     private final Path configuration;
     private final InstantSource time;
     private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
-    private final Map<Path, List<Phrase>> damage = new ConcurrentHashMap<>();
+    private final Map<String, List<Phrase>> damage = new ConcurrentHashMap<>();
     private Optional<Path> folder = Optional.empty();
-    private Optional<Path> opened = Optional.empty();
+    private Optional<BackupSummary> opened = Optional.empty();
     private Lifetime reading = new Lifetime();
     private boolean visible;
 
@@ -90,7 +89,7 @@ final class BackupBrowser {
     }
 
     void open(BackupSummary backup) {
-        turnTo(Optional.of(backup.directory()));
+        turnTo(Optional.of(backup));
     }
 
     void backToList() {
@@ -99,7 +98,7 @@ final class BackupBrowser {
 
     /// Remembers the result of a verification; no problems clear an earlier one.
     void verified(StoredBackup backup, List<Phrase> problems) {
-        damage.put(backup.directory(), problems);
+        damage.put(backup.location(), problems);
         refresh();
     }
 
@@ -119,7 +118,7 @@ final class BackupBrowser {
     void read() {
         reading.close();
         if (visible && folder.isPresent()) {
-            var source = new BackupFolder(folder.get());
+            var source = BackupStores.of(folder.get().toString(), configuration);
             var wanted = opened;
             reading = context.lifetime().child();
             context.tasks()
@@ -132,26 +131,28 @@ final class BackupBrowser {
         }
     }
 
-    private void turnTo(Optional<Path> backup) {
+    private void turnTo(Optional<BackupSummary> backup) {
         opened = backup;
         shown.set(new Shown.Reading(folder.orElseThrow()));
         read();
     }
 
-    private Shown load(BackupFolder source, Optional<Path> wanted) {
-        return wanted.filter(Files::exists)
-                .map(BackupFolder::readOne)
+    private Shown load(BackupStore source, Optional<BackupSummary> wanted) {
+        return wanted.filter(one ->
+                        source.single().isPresent()
+                                || (one.store().exists()
+                                        && one.store().names().contains(one.name())))
+                .map(one -> StoredBackup.read(one.store(), one.name()))
                 .<Shown>map(backup -> new Shown.Opened(backup, summary(backup)))
                 .orElseGet(() -> listed(source));
     }
 
-    private Shown listed(BackupFolder source) {
+    private Shown listed(BackupStore source) {
         List<ProofResult> results = List.of();
         Optional<Phrase> unread = Optional.empty();
         try {
-            var isOne = Files.exists(source.path().resolve(BackupDefinitions.FILE));
-            results =
-                    ProofResults.of(configuration, source.path().resolve(isOne ? ".." : "")).read();
+            var tested = source.single().map(StoredBackup::store).orElse(source);
+            results = ProofResults.of(configuration, tested).read();
         } catch (FailedException e) {
             unread = Optional.of(e.words());
         }
@@ -169,13 +170,11 @@ final class BackupBrowser {
     }
 
     /// Also accepts the folder of a single backup, which may be all that was carried off site.
-    private static Stream<StoredBackup> backups(BackupFolder source) {
-        return Files.exists(source.path().resolve(BackupDefinitions.FILE))
-                ? Stream.concat(Stream.of(BackupFolder.readOne(source.path())), source.stream())
-                : source.stream();
+    private static Stream<StoredBackup> backups(BackupStore source) {
+        return Stream.concat(source.single().stream(), source.stream());
     }
 
     private BackupSummary summary(StoredBackup backup) {
-        return BackupSummary.of(backup, damage.getOrDefault(backup.directory(), List.of()));
+        return BackupSummary.of(backup, damage.getOrDefault(backup.location(), List.of()));
     }
 }

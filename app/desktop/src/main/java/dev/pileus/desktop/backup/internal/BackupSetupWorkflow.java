@@ -13,6 +13,7 @@ import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.ScheduleInstructions;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -251,7 +252,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                 var path = folder.path().orElseThrow();
                 await(
                         Phrase.of("backups.setup.saving"),
-                        () -> job.journal().hasLostBackups(path),
+                        () -> job.journal().hasLostBackups(new BackupFolder(path)),
                         lost -> {
                             if (lost) {
                                 askToStartAfresh(path);
@@ -292,7 +293,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                 () -> {
                     var journal = job.journal();
                     if (afresh) {
-                        journal.startAfresh(setup.path());
+                        journal.startAfresh(job.store(setup.folder()));
                     }
                     return job.schedule(
                             setup.named(name.orElseGet(() -> journal.freeName(setup.name()))));

@@ -72,7 +72,7 @@ final class ProofWorkflow extends FormWorkflow {
                         "",
                         "",
                         privileged.get());
-        var request = new BackupProof(BackupLocation.of(backup.directory()), options);
+        var request = new BackupProof(BackupLocation.of(backup.store(), backup.name()), options);
         var image = context.image();
         var sources = context.plans().sources();
         await(

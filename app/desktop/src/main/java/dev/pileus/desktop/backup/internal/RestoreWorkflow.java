@@ -187,7 +187,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     @Override
     protected void advance(Page page) {
         var selection = selection().orElseThrow();
-        var from = BackupLocation.of(backup.directory());
+        var from = BackupLocation.of(backup.store(), backup.name());
         var waiting = Phrase.of("backups.planning");
         // Reads the cluster anew for each step, since a failed restore returns to the last page.
         var reader = RequestReader.of(context);

@@ -15,8 +15,6 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Set;
@@ -37,8 +35,8 @@ public final class ArchiveConversion {
     private ArchiveConversion() {}
 
     /// Returns the text of the index, which is the first entry; empty if that is another file.
-    public static String index(Path file) throws IOException {
-        try (var bytes = Files.newInputStream(file);
+    public static String index(ArchiveSource file) throws IOException {
+        try (var bytes = file.open();
                 var plain = Decompression.of(bytes)) {
             var tar = new TarReader(plain);
             var first = tar.next().filter(entry -> entry.name().equals(INDEX));
@@ -48,7 +46,7 @@ public final class ArchiveConversion {
 
     /// Returns whether an archive comes from LXD 5.21 or later, which give each volume a UUID.
     /// False if this computer cannot read its index. Blocks.
-    public static boolean isOfNewerLxd(Path file) {
+    public static boolean isOfNewerLxd(ArchiveSource file) {
         try {
             var config = BackupMetadata.inFormatOne(YamlReader.read(index(file)).get("config"));
             return !config.get("volume").get("config").get("volatile.uuid").isNull();
@@ -62,10 +60,10 @@ public final class ArchiveConversion {
     /// @param progress receives the number of bytes read from the file
     /// @param edit changes the texts of `index.yaml` and `backup.yaml`, once they have format 1
     public static ArchiveWriter writer(
-            Path file, LongConsumer progress, UnaryOperator<String> edit) {
+            ArchiveSource file, LongConsumer progress, UnaryOperator<String> edit) {
         return upload -> {
-            try (var channel = Files.newByteChannel(file);
-                    var plain = Decompression.of(ArchiveTransfer.reporting(channel, progress));
+            try (var bytes = file.open();
+                    var plain = Decompression.of(ArchiveTransfer.reporting(bytes, progress));
                     var packed = new FastGzip(upload)) {
                 copy(new TarRewriter(plain, packed), edit);
                 // Reads to the end, where gzip verifies its checksum.

@@ -13,8 +13,6 @@ import dev.pileus.model.text.Phrase;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -55,13 +53,23 @@ public final class ArchiveTransfer {
         };
     }
 
-    /// Returns a stream over a file, which reports its position after each read.
-    public static InputStream reporting(SeekableByteChannel file, LongConsumer progress) {
-        return new FilterInputStream(Channels.newInputStream(file)) {
+    /// Returns a stream that reports the bytes read so far, after each read of several.
+    public static InputStream reporting(InputStream source, LongConsumer progress) {
+        return new FilterInputStream(source) {
+            private long position;
+
             @Override
             public int read(byte[] buffer, int offset, int length) throws IOException {
                 int count = super.read(buffer, offset, length);
-                progress.accept(file.position());
+                position += Math.max(0, count);
+                progress.accept(position);
+                return count;
+            }
+
+            @Override
+            public long skip(long wanted) throws IOException {
+                long count = super.skip(wanted);
+                position += count;
                 return count;
             }
         };

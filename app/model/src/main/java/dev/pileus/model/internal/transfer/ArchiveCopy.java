@@ -8,6 +8,7 @@ import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -64,7 +65,7 @@ record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
         try (var channel = Files.newByteChannel(file)) {
             return original.read(
                     ArchiveTransfer.reporting(
-                            channel,
+                            Channels.newInputStream(channel),
                             ArchiveTransfer.progress(channel.size(), EXPORTED, CHECKED, share)));
         } catch (IOException truncated) {
             throw new FailedException(Phrase.of("backup.truncated"));

@@ -5,6 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -69,7 +70,7 @@ final class TransferData {
                                 Exportable.of(original),
                                 file ->
                                         ArchiveImport.ofInstance(
-                                                file,
+                                                new ArchiveSource.Local(file),
                                                 survey.place(),
                                                 survey.rewrite(),
                                                 original.instance()),

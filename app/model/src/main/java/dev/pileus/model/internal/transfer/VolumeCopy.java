@@ -5,6 +5,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
@@ -56,7 +57,9 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
     /// Returns the files that were sent; blocks.
     ExportTree send(ArchiveCopy archives, DoubleConsumer share) {
         return archives.run(
-                Exportable.of(original), file -> ArchiveImport.ofVolume(file, place), share);
+                Exportable.of(original),
+                file -> ArchiveImport.ofVolume(new ArchiveSource.Local(file), place),
+                share);
     }
 
     /// Reads the copy; blocks.

@@ -16,6 +16,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
@@ -149,7 +150,9 @@ class TransferRunTest {
                         catchRuntimeException(() ->
                                 archives.run(
                                         original,
-                                        file -> ArchiveImport.ofVolume(file, place),
+                                        file ->
+                                                ArchiveImport.ofVolume(
+                                                        new ArchiveSource.Local(file), place),
                                         _ -> {})))
                 .hasMessageContaining("backup.truncated");
         assertThat(target.requests()).isEmpty();

@@ -1,12 +1,9 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.DamageMark;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 
 /// The recorded backups that are still on disk, judged by the sizes of their files and by what a
@@ -39,7 +37,10 @@ public record BackupCoverage(
     }
 
     static BackupCoverage take(
-            JournalFile file, List<RecordedRun> runs, Optional<BackupSetup> setup) {
+            Function<String, BackupStore> stores,
+            JournalFile file,
+            List<RecordedRun> runs,
+            Optional<BackupSetup> setup) {
         var live = new ArrayList<DataIdentity>();
         Optional<RecordedRun> last = Optional.empty();
         var copies = new HashMap<DataIdentity, Instant>();
@@ -58,7 +59,8 @@ public record BackupCoverage(
                         file.holdings(run.number()).stream()
                                 .filter(one -> candidate || !copies.containsKey(one.data()))
                                 .toList();
-                if ((candidate || !wanted.isEmpty()) && isIntact(run, wanted)) {
+                if ((candidate || !wanted.isEmpty())
+                        && isIntact(stores.apply(run.folder()), run, wanted)) {
                     for (var one : wanted) {
                         boolean newest = copies.putIfAbsent(one.data(), run.startedAt()) == null;
                         if (newest && last.isEmpty() && one.readWhileRunning()) {
@@ -82,15 +84,13 @@ public record BackupCoverage(
                 && (!run.scheduled() || run.isOf(setup) || run.folder().equals(setup.folder()));
     }
 
-    private static boolean isIntact(RecordedRun run, List<JournalFile.Holding> wanted)
+    private static boolean isIntact(
+            BackupStore store, RecordedRun run, List<JournalFile.Holding> wanted)
             throws TimeoutException {
-        var directory = Path.of(run.folder(), run.backup());
+
         var checks = new ArrayList<Callable<Boolean>>();
-        checks.add(() ->
-                Files.exists(directory.resolve(BackupManifest.FILE))
-                        && !DamageMark.isSet(directory));
-        wanted.forEach(
-                one -> checks.add(() -> Files.size(directory.resolve(one.file())) == one.bytes()));
+        checks.add(() -> store.holds(run.backup()));
+        wanted.forEach(one -> checks.add(() -> store.holds(run.backup(), one.file(), one.bytes())));
         return FolderProbe.SHARED.passes(run.folder(), checks);
     }
 }

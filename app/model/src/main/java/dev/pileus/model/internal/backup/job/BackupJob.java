@@ -7,10 +7,12 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
@@ -45,16 +47,26 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         try {
             return reader.apply(request);
         } catch (ClientException | FailedException e) {
-            journal().recordFailure(request.settings(), ErrorTexts.of(e), clock.instant());
+            journal()
+                    .recordFailure(
+                            store(request.settings().folder()),
+                            request.settings().scope(),
+                            ErrorTexts.of(e),
+                            clock.instant());
             throw e;
         }
     }
 
-    Retention retention(Path folder, RetentionPolicy policy) {
+    /// Returns the store at a location, without contacting it.
+    public BackupStore store(String location) {
+        return BackupStores.of(location, configuration);
+    }
+
+    Retention retention(BackupStore store, RetentionPolicy policy) {
         var journal = journal();
         var owners = new BackupOwners(journal);
         return new Retention(
-                new BackupFolder(folder),
+                store,
                 policy,
                 clock,
                 backup -> Optional.of(owners.of(backup)).filter(journal.id()::equals));
@@ -91,7 +103,14 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                                 setup.schedule(),
                                 clock.instant().atZone(clock.getZone())));
         if (!setup.scope().isEverything()) {
-            BackupPlan.prepare(connection, setup.settings(), clock).preview().obstacles().stream()
+            BackupPlan.prepare(
+                            connection,
+                            setup.settings(),
+                            BackupListing.of(store(setup.folder())),
+                            clock)
+                    .preview()
+                    .obstacles()
+                    .stream()
                     .findFirst()
                     .ifPresent(obstacle -> {
                         throw new FailedException(obstacle.sentences());

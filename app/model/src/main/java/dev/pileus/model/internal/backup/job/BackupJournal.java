@@ -3,11 +3,10 @@ package dev.pileus.model.internal.backup.job;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.job.JournalFile.Content;
 import dev.pileus.model.internal.backup.job.RecordedRun.Result;
-import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -99,7 +98,7 @@ public final class BackupJournal {
     void save(BackupSetup setup, Optional<JobAccess> access, Instant now) {
         if (!setup.isTest()) {
             requireOneRetention(setup);
-            new FolderHistory(this, setup.path()).requireBackups();
+            new FolderHistory(this, journals.store(setup.folder())).requireBackups();
         }
         setup.markFolder();
         change(content -> {
@@ -141,13 +140,13 @@ public final class BackupJournal {
     }
 
     /// Returns whether a folder holds none of the backups that were written to it.
-    public boolean hasLostBackups(Path folder) {
-        return new FolderHistory(this, folder).isLost();
+    public boolean hasLostBackups(BackupStore store) {
+        return new FolderHistory(this, store).isLost();
     }
 
     /// Accepts a folder that has lost its backups, by forgetting them.
-    public void startAfresh(Path folder) {
-        new FolderHistory(this, folder).forgetLost();
+    public void startAfresh(BackupStore store) {
+        new FolderHistory(this, store).forgetLost();
     }
 
     static Phrase lines(List<BackupSetup> setups) {
@@ -201,7 +200,7 @@ public final class BackupJournal {
                 content.runs(),
                 setup.filter(BackupSetup::isTest).isPresent()
                         ? BackupCoverage.EMPTY
-                        : BackupCoverage.take(file, content.runs(), setup),
+                        : BackupCoverage.take(journals::store, file, content.runs(), setup),
                 predecessor().isPresent(),
                 faults.stream().findFirst(),
                 further);
@@ -209,9 +208,8 @@ public final class BackupJournal {
 
     /// Records the start of a run by hand. Closing the result without an outcome records it as
     /// killed.
-    public RunRecorder begin(Path folder, BackupScope scope, Instant now) {
-        return new RunRecorder(
-                this, folder.toAbsolutePath().normalize().toString(), scope, Optional.empty(), now);
+    public RunRecorder begin(BackupStore store, BackupScope scope, Instant now) {
+        return new RunRecorder(this, store.location(), scope, Optional.empty(), now);
     }
 
     /// Does the same for a scheduled run.
@@ -220,8 +218,8 @@ public final class BackupJournal {
     }
 
     /// Records a run by hand that has failed before it began.
-    public void recordFailure(BackupSettings settings, Phrase reason, Instant now) {
-        try (var recorder = begin(settings.folder(), settings.scope(), now)) {
+    public void recordFailure(BackupStore store, BackupScope scope, Phrase reason, Instant now) {
+        try (var recorder = begin(store, scope, now)) {
             recorder.failed(reason);
         }
     }

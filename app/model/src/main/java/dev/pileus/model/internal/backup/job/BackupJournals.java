@@ -5,6 +5,8 @@ import dev.pileus.client.ClientException;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -75,12 +77,16 @@ public record BackupJournals(Path configuration) {
                                 .map(content -> new BackupJournal(this, file, content.cluster())));
     }
 
+    BackupStore store(String location) {
+        return BackupStores.of(location, configuration);
+    }
+
     /// Fails if a folder is that of a set-up, and its disk is not mounted.
-    void requireMounted(Path backups) {
+    void requireMounted(BackupStore store) {
         all(_ -> {}).stream()
                 .flatMap(journal -> journal.schedules().stream())
                 .map(SavedSchedule::setup)
-                .filter(setup -> setup.folder().equals(backups.normalize().toString()))
+                .filter(setup -> setup.folder().equals(store.location()))
                 .forEach(BackupSetup::requireFolder);
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.job;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -16,7 +17,7 @@ public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
         implements FolderRequest<RecordedBackupPlan> {
     @Override
     public Subject subject() {
-        return new Folder(settings.folder().toString());
+        return new Folder(settings.folder());
     }
 
     /// Returns nothing: a missing right or an absent member makes a backup incomplete, which is
@@ -35,15 +36,18 @@ public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
     public RecordedBackupPlan read(Sources sources, ClusterImage image) {
         var job = BackupJob.of(sources);
         var journal = job.journal();
-        var folder = settings.folder();
-        journal.journals().requireMounted(folder);
-        new FolderHistory(journal, folder).requireBackups();
-        var plan = BackupPlan.prepare(job.connection(), settings, job.clock());
-        var pruning = job.retention(folder, retention);
+        var store = job.store(settings.folder());
+        journal.journals().requireMounted(store);
+        var stored = BackupListing.of(store);
+        new FolderHistory(journal, store, () -> stored).requireBackups();
+        var plan = BackupPlan.prepare(job.connection(), settings, stored, job.clock());
+        var pruning = job.retention(store, retention);
         return new RecordedBackupPlan(
                 plan,
                 pruning,
-                retention.keepsAll() ? List.of() : pruning.forecast(List.of(plan.expected())),
-                () -> journal.begin(folder, settings.scope(), job.clock().instant()));
+                retention.keepsAll()
+                        ? List.of()
+                        : pruning.forecast(stored, List.of(plan.expected())),
+                () -> journal.begin(store, settings.scope(), job.clock().instant()));
     }
 }

@@ -62,7 +62,7 @@ public record BackupSetup(
     public static BackupSetup of(
             BackupSettings settings, RetentionPolicy retention, BackupSchedule schedule) {
         return new BackupSetup(
-                settings.folder().normalize().toString(),
+                Path.of(settings.folder()).normalize().toString(),
                 settings.scope(),
                 settings.compression(),
                 retention,
@@ -94,7 +94,7 @@ public record BackupSetup(
     }
 
     public BackupSettings settings() {
-        return new BackupSettings(path(), scope, compression, consistency);
+        return new BackupSettings(folder, scope, compression, consistency);
     }
 
     public boolean isTest() {

@@ -1,17 +1,18 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.store.BackupNames;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Compares a folder with the backups that a journal has recorded for it. If it holds none of them,
 /// it is most likely the mount point of a disk that is not mounted.
-record FolderHistory(BackupJournal journal, Path folder) {
-    FolderHistory {
-        folder = folder.toAbsolutePath().normalize();
+record FolderHistory(BackupJournal journal, BackupStore store, Supplier<BackupListing> listing) {
+    FolderHistory(BackupJournal journal, BackupStore store) {
+        this(journal, store, () -> BackupListing.of(store));
     }
 
     boolean isLost() {
@@ -23,8 +24,7 @@ record FolderHistory(BackupJournal journal, Path folder) {
         var lost = lost();
         if (!lost.isEmpty()) {
             throw new FailedException(
-                    Phrase.of(
-                            "backupjob.folder.lost", folder.toString(), lost.getFirst().backup()));
+                    Phrase.of("backupjob.folder.lost", store.location(), lost.getFirst().backup()));
         }
     }
 
@@ -46,12 +46,10 @@ record FolderHistory(BackupJournal journal, Path folder) {
                     journal.file().read().stream()
                             .flatMap(content -> content.runs().stream())
                             .filter(run ->
-                                    run.folder().equals(folder.toString())
+                                    run.folder().equals(store.location())
                                             && !run.backup().isEmpty())
                             .toList();
-            return written.isEmpty() || (Files.exists(folder) && holdsAnyOf(written))
-                    ? List.of()
-                    : written;
+            return written.isEmpty() || holdsAnyOf(written) ? List.of() : written;
         } catch (FailedException unreadable) {
             // The run reports an unreadable journal or folder itself.
             return List.of();
@@ -61,13 +59,13 @@ record FolderHistory(BackupJournal journal, Path folder) {
     /// Also accepts a later backup of the cluster, since another computer's retention may have
     /// deleted the recorded ones.
     private boolean holdsAnyOf(List<RecordedRun> written) {
-        var ids = written.stream().map(run -> BackupFolder.idOf(run.backup())).toList();
+        var ids = written.stream().map(run -> BackupNames.idOf(run.backup())).toList();
         var owners = new BackupOwners(journal);
-        return new BackupFolder(folder)
-                .stream()
+        var stored = listing.get();
+        return stored.names().stream().map(BackupNames::idOf).anyMatch(ids::contains)
+                || stored.stream()
                         .anyMatch(one ->
-                                ids.contains(one.id())
-                                        || (one.id().compareTo(ids.getFirst()) > 0
-                                                && owners.of(one).equals(journal.id())));
+                                one.id().compareTo(ids.getFirst()) > 0
+                                        && owners.of(one).equals(journal.id()));
     }
 }

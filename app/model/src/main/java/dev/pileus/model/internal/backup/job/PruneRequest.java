@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.internal.backup.retention.PrunePlan;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -12,15 +13,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A request to delete those of a cluster's backups that a policy does not keep.
-public record PruneRequest(Path folder, RetentionPolicy retention)
+public record PruneRequest(String folder, RetentionPolicy retention)
         implements FolderRequest<PrunePlan> {
-    public PruneRequest {
-        folder = folder.toAbsolutePath();
+    public PruneRequest(Path folder, RetentionPolicy retention) {
+        this(folder.toAbsolutePath().toString(), retention);
     }
 
     @Override
     public Subject subject() {
-        return new Folder(folder.toString());
+        return new Folder(folder);
     }
 
     @Override
@@ -30,7 +31,9 @@ public record PruneRequest(Path folder, RetentionPolicy retention)
 
     @Override
     public PrunePlan read(Sources sources, ClusterImage image) {
-        var pruning = BackupJob.of(sources).retention(folder, retention);
-        return new PrunePlan(pruning, pruning.forecast(List.of()));
+        var job = BackupJob.of(sources);
+        var pruning = job.retention(job.store(folder), retention);
+        return new PrunePlan(
+                pruning, pruning.forecast(BackupListing.of(pruning.store()), List.of()));
     }
 }

@@ -93,7 +93,7 @@ public record RecordedBackupPlan(
                         public List<Remark> stored(StoredBackup stored) {
                             recorder.wrote(stored);
                             if (stored.isComplete()) {
-                                // The folder was read again to tell that state.
+                                // The store was read again to tell that state.
                                 ReadBack.current()
                                         .found(
                                                 ResultFinding.holds(
@@ -122,8 +122,7 @@ public record RecordedBackupPlan(
                     : retention.delete(retention.decide(Retention.Listener.of(progress)));
         } catch (FailedException e) {
             return List.of(
-                    Remark.danger(
-                            "retention.failed", retention.folder().path().toString(), e.words()));
+                    Remark.danger("retention.failed", retention.store().location(), e.words()));
         }
     }
 }

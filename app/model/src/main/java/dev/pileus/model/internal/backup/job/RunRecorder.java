@@ -11,8 +11,7 @@ import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,17 +98,17 @@ public final class RunRecorder implements AutoCloseable {
                         .filter(one -> one.reason().isFault())
                         .map(one -> one.remark().sentences())
                         .findFirst();
+        var left = backup.store().names();
         var deleted =
                 journal.file().read().stream()
                         .flatMap(content -> content.runs().stream())
                         .filter(one ->
-                                one.folder().equals(run.folder())
-                                        && Files.notExists(Path.of(one.folder(), one.backup())))
+                                one.folder().equals(run.folder()) && !left.contains(one.backup()))
                         .collect(Collectors.toSet());
         end(
                 run.ended(
                         backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,
-                        String.valueOf(backup.directory().getFileName()),
+                        backup.name(),
                         lacking),
                 deleted);
     }
@@ -163,7 +162,7 @@ public final class RunRecorder implements AutoCloseable {
 
     private static List<Holding> holdings(StoredBackup backup) {
         var definitions = backup.definitions();
-        long size = backup.directory().resolve(BackupDefinitions.FILE).toFile().length();
+        long size = definitionsSize(backup);
         var defined =
                 Stream.concat(
                         definitions.pools().stream()
@@ -180,5 +179,13 @@ public final class RunRecorder implements AutoCloseable {
                                                 !item.capture().isOneMoment())),
                         defined.map(data -> new Holding(data, BackupDefinitions.FILE, size, false)))
                 .toList();
+    }
+
+    private static long definitionsSize(StoredBackup backup) {
+        try {
+            return backup.files().readAll(BackupDefinitions.FILE).length;
+        } catch (IOException unreadable) {
+            return 0;
+        }
     }
 }

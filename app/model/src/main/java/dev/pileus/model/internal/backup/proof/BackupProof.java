@@ -32,7 +32,13 @@ public record BackupProof(BackupLocation from, ProofRequest options)
 
     @Override
     public ProofPlan read(Sources sources, ClusterImage image) {
-        var backup = BackupChoice.of(from, RestoreSelection.EVERYTHING, sources.clock()).backup();
+        var backup =
+                BackupChoice.of(
+                                from,
+                                sources.book().directory(),
+                                RestoreSelection.EVERYTHING,
+                                sources.clock())
+                        .backup();
         var origin = backup.requireManifest().cluster();
         var server = sources.connection().api();
         var owner =

@@ -16,7 +16,6 @@ import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
-import dev.pileus.model.internal.backup.store.DamageMark;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readiness.InstanceCommand;
@@ -102,7 +101,7 @@ record InstanceTrial(
             BackupVerifier.verify(
                             backup, archive, ArchiveTransfer.progress(archive.bytes(), 0, 0, share))
                     .ifPresent(damage -> {
-                        DamageMark.update(backup.directory(), true);
+                        backup.mark(true);
                         throw new FailedException(damage);
                     });
         }

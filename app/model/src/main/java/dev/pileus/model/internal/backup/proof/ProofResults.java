@@ -2,7 +2,7 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// The stored results of the tests of one folder of backups: for each instance the last one, and
-/// the last that proved it. Methods block, and throw a [FailedException] for a damaged or newer
-/// file, which is never overwritten.
+/// The stored results of the tests of one store of backups: for each instance the last one, and the
+/// last that proved it. Methods block, and throw a [FailedException] for a damaged or newer file,
+/// which is never overwritten.
 ///
-/// @param shared the file in the folder, which other computers read too
+/// @param shared the file in the workspace; other computers read that of a folder too
 /// @param local the console's own file, which a read-only folder does not hinder
 public record ProofResults(Path shared, Path local) {
     static final String DIRECTORY = "backup-tests";
@@ -37,20 +37,14 @@ public record ProofResults(Path shared, Path local) {
         }
     }
 
-    /// Returns the results of a folder.
+    /// Returns the results of a store.
     ///
     /// @param configuration the console's configuration directory
-    public static ProofResults of(Path configuration, Path folder) {
-        var absolute = folder.toAbsolutePath().normalize();
-        var id = UUID.nameUUIDFromBytes(absolute.toString().getBytes(StandardCharsets.UTF_8));
+    public static ProofResults of(Path configuration, BackupStore store) {
+        var id = UUID.nameUUIDFromBytes(store.location().getBytes(StandardCharsets.UTF_8));
         return new ProofResults(
-                absolute.resolve(".pileus-tests.json"),
+                store.workspace().normalize().resolve(".pileus-tests.json"),
                 configuration.resolve(DIRECTORY).resolve(id + ".json"));
-    }
-
-    /// Returns the results of the folder that holds a backup.
-    public static ProofResults of(Path configuration, StoredBackup backup) {
-        return of(configuration, backup.directory().toAbsolutePath().resolve(".."));
     }
 
     /// Returns all results, the newest first.

@@ -57,7 +57,7 @@ final class ProofRun {
         try (var _ = owner.lock();
                 var _ = backup.hold()) {
             removeOwnProjects();
-            var results = ProofResults.of(owner.configuration(), backup);
+            var results = ProofResults.of(owner.configuration(), backup.store());
             // Fails before the first import if no verdict could be stored.
             var _ = results.read();
             try {

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
@@ -35,7 +35,7 @@ record ScratchOwner(Path configuration, String cluster, String id) {
     }
 
     /// Takes the lock, or fails at once.
-    BackupFolder.Lock lock() {
+    BackupStore.Lock lock() {
         var file = configuration.resolve(ProofResults.DIRECTORY).resolve(cluster + ".lock");
         var lock = new WriterLock(file);
         try {

@@ -10,10 +10,10 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -38,19 +38,19 @@ public sealed interface ArchiveImport extends ProgressTask {
     ///
     /// @param source the instance as the server that exported it has described it
     static ArchiveImport ofInstance(
-            Path file, ImportTarget target, ConfigRewrite rewrite, Instance source) {
+            ArchiveSource file, ImportTarget target, ConfigRewrite rewrite, Instance source) {
         return new OfInstance(file, target, rewrite, source, Options.DEFAULT);
     }
 
     /// Returns the import of an instance that, like its snapshots, has no profiles and only the
     /// keys and devices of `definition`.
-    static ArchiveImport ofReplaced(Path file, ImportTarget target, Instance definition) {
+    static ArchiveImport ofReplaced(ArchiveSource file, ImportTarget target, Instance definition) {
         var options = new Options(InstantSource.system(), Optional.empty(), true);
         return new OfInstance(file, target, ConfigRewrite.NONE, definition, options);
     }
 
     /// Returns the import of a volume from its archive, or from a file named `*.iso`.
-    static ArchiveImport ofVolume(Path file, ImportTarget target) {
+    static ArchiveImport ofVolume(ArchiveSource file, ImportTarget target) {
         return new OfVolume(file, target, InstantSource.system());
     }
 
@@ -63,7 +63,7 @@ public sealed interface ArchiveImport extends ProgressTask {
         static final Options DEFAULT = new Options(InstantSource.system(), Optional.empty(), false);
     }
 
-    Path file();
+    ArchiveSource file();
 
     ImportTarget target();
 
@@ -81,10 +81,10 @@ public sealed interface ArchiveImport extends ProgressTask {
 
     private static void upload(
             ServerApi server,
-            Path file,
+            ArchiveSource file,
             DoubleConsumer share,
             Function<LongConsumer, Accepted> request) {
-        long size = file.toFile().length();
+        long size = file.size();
         ArchiveTransfer.onServer(() ->
                 OperationWaiter.finish(
                         server,
@@ -94,7 +94,8 @@ public sealed interface ArchiveImport extends ProgressTask {
                         part -> share.accept(SENT + (1 - SENT) * part)));
     }
 
-    record OfVolume(Path file, ImportTarget target, InstantSource time) implements ArchiveImport {
+    record OfVolume(ArchiveSource file, ImportTarget target, InstantSource time)
+            implements ArchiveImport {
         @Override
         public void requireFreeName(ServerApi server) {
             ArchiveTransfer.requireFreeName(server, target.volume());
@@ -107,7 +108,7 @@ public sealed interface ArchiveImport extends ProgressTask {
 
         private Accepted send(BackupCalls calls, LongConsumer sent) {
             var project = target.project();
-            if (file.toString().endsWith(".iso")) {
+            if (file.name().endsWith(".iso")) {
                 return calls.importIso(
                         project, target.pool(), target.member(), file, target.name(), sent);
             }
@@ -124,7 +125,11 @@ public sealed interface ArchiveImport extends ProgressTask {
     /// With [MemberUpload#MOVE], the instance is imported without its volumes, which the receiving
     /// member may lack, then moved and attached.
     record OfInstance(
-            Path file, ImportTarget target, ConfigRewrite rewrite, Instance source, Options options)
+            ArchiveSource file,
+            ImportTarget target,
+            ConfigRewrite rewrite,
+            Instance source,
+            Options options)
             implements ArchiveImport {
         private static final String ISOLATED = "security.idmap.isolated";
 

@@ -9,11 +9,10 @@ import dev.pileus.client.BackupCalls;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveConversion;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,19 +41,19 @@ record ArchiveRewrite(
     /// Returns the writer of an archive, which sends the file's own bytes if nothing in it changes.
     ///
     /// @param progress receives the number of bytes read from the file
-    BackupCalls.ArchiveWriter writer(Path file, LongConsumer progress) {
+    BackupCalls.ArchiveWriter writer(ArchiveSource file, LongConsumer progress) {
         if (changes(file)) {
             return ArchiveConversion.writer(file, progress, this::edit);
         }
         return upload -> {
-            try (var channel = Files.newByteChannel(file)) {
-                ArchiveTransfer.reporting(channel, progress).transferTo(upload);
+            try (var bytes = file.open()) {
+                ArchiveTransfer.reporting(bytes, progress).transferTo(upload);
             }
         };
     }
 
     /// Decides by the index, which is the first entry and repeats the configuration.
-    private boolean changes(Path file) {
+    private boolean changes(ArchiveSource file) {
         var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);
         var snapshots = ArchiveSnapshots.read(file, now);
         if (snapshots.isEmpty() && equals(unchanged)) {
@@ -75,7 +74,7 @@ record ArchiveRewrite(
             throw new FailedException(
                     Phrase.of(
                             "exports.file.unreadable",
-                            file.toString(),
+                            file.name(),
                             ArchiveTransfer.reason(unreadable)));
         }
     }

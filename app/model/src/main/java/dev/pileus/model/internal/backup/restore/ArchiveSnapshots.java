@@ -4,9 +4,10 @@ import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.exports.ArchiveConversion;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -29,12 +30,14 @@ record ArchiveSnapshots(int count, List<String> expired, boolean expiring, boole
     private static final String NEVER = "0001-01-01T00:00:00Z";
 
     /// Reads the start of an archive; blocks. Empty if this computer cannot unpack it.
-    static Optional<ArchiveSnapshots> read(Path file, Instant now) {
-        if (file.toString().endsWith(".iso")) {
+    static Optional<ArchiveSnapshots> read(ArchiveSource file, Instant now) {
+        if (file.name().endsWith(".iso")) {
             return Optional.of(NONE);
         }
         try {
             return Optional.of(of(YamlReader.read(ArchiveConversion.index(file)), now));
+        } catch (StoreException unreachable) {
+            throw unreachable;
         } catch (IOException | FailedException | YamlException unreadable) {
             return Optional.empty();
         }

@@ -8,7 +8,6 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
-import dev.pileus.model.internal.backup.store.DamageMark;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.exports.ProgressTask;
@@ -54,7 +53,7 @@ record ArchiveTask(
                             item,
                             ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, share))
                     .ifPresent(damage -> {
-                        DamageMark.update(backup.directory(), true);
+                        backup.mark(true);
                         throw new FailedException(damage);
                     });
             upload.requireFreeName(server);

@@ -1,11 +1,14 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Files;
+import dev.pileus.model.text.Remark;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,31 +41,35 @@ public final class BackupChoice {
     ///
     /// @throws FailedException if there is none, or the cluster is ambiguous
     public static BackupChoice of(
-            BackupLocation location, RestoreSelection selection, InstantSource time) {
+            BackupLocation location,
+            Path configuration,
+            RestoreSelection selection,
+            InstantSource time) {
         var from = location.folder();
         var id = location.id();
         var cluster = location.cluster();
+        var store = BackupStores.of(from, configuration);
+        var single = store.single();
+        boolean isNamed = id.isEmpty() ? single.isPresent() : !id.equals(LATEST);
+        var candidates =
+                single.map(Stream::of)
+                        .orElseGet(() ->
+                                store.names().stream()
+                                        .filter(name -> !isNamed || name.startsWith(id))
+                                        .map(name -> StoredBackup.read(store, name)));
         var all =
-                (Files.exists(from.resolve(BackupManifest.FILE))
-                                ? List.of(BackupFolder.readOne(from))
-                                : new BackupFolder(from).list())
-                        .stream()
-                                .filter(one ->
-                                        one.manifest()
-                                                .map(manifest -> isOf(manifest.cluster(), cluster))
-                                                .orElse(true))
-                                .toList();
-        boolean isOne = all.size() == 1 && all.getFirst().directory().equals(from);
-        if (id.isEmpty() ? isOne : !id.equals(LATEST)) {
+                candidates
+                        .filter(one ->
+                                one.manifest()
+                                        .map(manifest -> isOf(manifest.cluster(), cluster))
+                                        .orElse(true))
+                        .toList();
+        if (isNamed && !(id.isEmpty() && all.isEmpty())) {
             return all.stream()
-                    .filter(one ->
-                            id.isEmpty()
-                                    || one.id().equals(id)
-                                    || id.equals(String.valueOf(one.directory().getFileName())))
+                    .filter(one -> id.isEmpty() || one.id().equals(id) || one.name().equals(id))
                     .findFirst()
                     .map(one -> of(one, time))
-                    .orElseThrow(() ->
-                            new FailedException(Phrase.of("backup.unknown", from.toString(), id)));
+                    .orElseThrow(() -> new FailedException(Phrase.of("backup.unknown", from, id)));
         }
         requireOneCluster(all);
         var now = time.instant();
@@ -77,7 +84,7 @@ public final class BackupChoice {
         if (usable.isEmpty()) {
             throw new FailedException(
                     all.isEmpty()
-                            ? Phrase.of("restore.choice.none", from.toString())
+                            ? Phrase.of("restore.choice.none", from)
                             : Phrase.of(
                                     "restore.choice.flawed",
                                     all.getFirst().id(),
@@ -113,6 +120,20 @@ public final class BackupChoice {
     /// Returns a sentence for each of the newest backups that were passed over.
     public List<Phrase> notices() {
         return notices;
+    }
+
+    /// Returns the chosen archives, which may be of several backups.
+    public List<BackupItem> items() {
+        return source.archives().values().stream().map(Archive::item).toList();
+    }
+
+    public StoredBackup backupOf(BackupItem item) {
+        return source.archive(item).backup();
+    }
+
+    /// Returns the cautions about the choice.
+    public List<Remark> remarks() {
+        return source.remarks();
     }
 
     RestoreSource source() {

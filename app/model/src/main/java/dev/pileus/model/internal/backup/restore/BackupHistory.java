@@ -29,7 +29,7 @@ final class BackupHistory {
     /// An archive with the backup that holds it.
     record Archive(StoredBackup backup, BackupItem item) {
         boolean isWith(Archive other) {
-            return backup.directory().equals(other.backup().directory());
+            return backup.name().equals(other.backup().name());
         }
 
         boolean mayLackFiles() {

@@ -130,15 +130,12 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             implements ProgressTask, Expecting {
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
-            var paths = files.stream().map(one -> SavedSettings.verified(backup, one)).toList();
+            var verified = files.stream().map(one -> SavedSettings.verified(backup, one)).toList();
             LongConsumer progress =
                     done -> share.accept(Math.min(1, (double) done / Math.max(1, image.size())));
             var images = server.images();
             var project = image.project();
-            var accepted =
-                    paths.size() == 1
-                            ? images.upload(project, paths.getFirst(), progress)
-                            : images.upload(project, paths.getFirst(), paths.getLast(), progress);
+            var accepted = images.uploadFiles(project, verified, progress);
             var fingerprint =
                     OperationWaiter.finish(server, accepted, TIMEOUT)
                             .map(done -> done.text("fingerprint"))

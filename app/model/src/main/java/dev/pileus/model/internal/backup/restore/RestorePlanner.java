@@ -61,7 +61,7 @@ public final class RestorePlanner {
     /// @throws FailedException if the backup has no usable manifest, or the image is incomplete
     public static RestorePlanner read(
             BackupLocation from, RestoreSelection selection, Sources sources, ClusterImage image) {
-        var choice = BackupChoice.of(from, selection, sources.clock());
+        var choice = BackupChoice.of(from, sources.book().directory(), selection, sources.clock());
         var server = sources.connection().api();
         var journal = RestoreJournal.of(sources.book().directory(), image);
         var manifest = choice.backup().requireManifest();

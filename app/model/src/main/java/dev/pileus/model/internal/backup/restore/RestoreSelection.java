@@ -41,7 +41,7 @@ public record RestoreSelection(
         return !isSingle() && matches(project, other);
     }
 
-    boolean includes(BackupItem item) {
+    public boolean includes(BackupItem item) {
         return covers(item.project())
                 || (kind.equals(Optional.of(item.kind()))
                         && name.equals(item.name())

@@ -8,7 +8,6 @@ import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Remark;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,15 +70,15 @@ record RestoreSource(
     /// need; blocks.
     BackupDefinitions definitions() {
         var own = backup.definitions();
-        var read = new HashMap<Path, BackupDefinitions>();
+        var read = new HashMap<String, BackupDefinitions>();
         var needs = new ArrayList<RestoreScope>();
         for (var one : archives.values()) {
             var other = one.backup();
-            if (!other.directory().equals(backup.directory())) {
+            if (!other.name().equals(backup.name())) {
                 needs.add(
                         new RestoreScope(
                                 BackupHistory.manifest(other),
-                                read.computeIfAbsent(other.directory(), _ -> other.definitions()),
+                                read.computeIfAbsent(other.name(), _ -> other.definitions()),
                                 RestoreSelection.of(one.item())));
             }
         }

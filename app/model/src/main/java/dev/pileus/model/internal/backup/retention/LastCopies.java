@@ -69,7 +69,8 @@ final class LastCopies {
     static StoredBackup abridged(StoredBackup backup) {
         return new StoredBackup(
                 backup.id(),
-                backup.directory(),
+                backup.store(),
+                backup.name(),
                 backup.state(),
                 backup.manifest().map(LastCopies::abridged),
                 backup.problems());

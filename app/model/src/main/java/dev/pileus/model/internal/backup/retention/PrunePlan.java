@@ -12,7 +12,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,23 +90,24 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
                         .filter(RetentionDecision::removes)
                         .collect(
                                 Collectors.toMap(
-                                        one -> one.backup().directory(),
+                                        one -> one.backup().name(),
                                         RetentionDecision::remainingFiles));
         Predicate<RetentionDecision> isAgreed =
                 one ->
-                        Optional.ofNullable(agreed.get(one.backup().directory()))
+                        Optional.ofNullable(agreed.get(one.backup().name()))
                                 .filter(one.remainingFiles()::containsAll)
                                 .isPresent();
-        try (var _ = retention.folder().lock()) {
+        try (var _ = retention.store().lock()) {
             var decisions =
                     retention.decide(Retention.Listener.of(progress)).stream()
                             .filter(one -> !one.removes() || isAgreed.test(one))
                             .toList();
             var remarks = retention.delete(decisions);
             if (Retention.succeeded(remarks)) {
+                var left = retention.store().names();
                 decisions.stream()
                         .filter(one -> !one.isThinned())
-                        .map(PrunePlan::result)
+                        .map(one -> result(one, left))
                         .map(List::of)
                         .forEach(ReadBack.current()::expect);
             }
@@ -117,10 +117,10 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
         }
     }
 
-    private static Postcondition result(RetentionDecision one) {
+    private static Postcondition result(RetentionDecision one, List<String> left) {
         var stored =
                 StoredObjects.ifPresent(
-                        Phrase.verbatim(one.name()), _ -> Files.exists(one.backup().directory()));
+                        Phrase.verbatim(one.name()), _ -> left.contains(one.backup().name()));
         return one.isKept() ? stored.exists() : stored.isGone();
     }
 }

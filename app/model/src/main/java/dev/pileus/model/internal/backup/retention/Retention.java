@@ -2,34 +2,33 @@ package dev.pileus.model.internal.backup.retention;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
-import dev.pileus.model.internal.backup.store.DamageMark;
-import dev.pileus.model.internal.backup.store.ReaderLock;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.backup.store.ThinnedDraft;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Applies a policy to the backups in a folder, to each cluster's apart. Methods block, and throw a
+/// Applies a policy to the backups in a store, to each cluster's apart. Methods block, and throw a
 /// [FailedException] with a text for the user.
 ///
 /// @param cluster returns the key of a backup's cluster; empty to ignore the backup
 public record Retention(
-        BackupFolder folder,
+        BackupStore store,
         RetentionPolicy policy,
         Clock clock,
         Function<StoredBackup, Optional<String>> cluster) {
@@ -50,9 +49,9 @@ public record Retention(
     /// Decides on the assumption that all archives are good, and reads none.
     ///
     /// @param coming backups that will exist by then
-    public List<RetentionDecision> forecast(List<StoredBackup> coming) {
-        var stored = Files.isDirectory(folder.path()) ? read() : List.<StoredBackup>of();
-        return decide(Stream.concat(coming.stream(), stored.stream()).toList(), (_, _) -> true);
+    public List<RetentionDecision> forecast(BackupListing listing, List<StoredBackup> coming) {
+        var stored = listing.stream().map(LastCopies::abridged);
+        return decide(Stream.concat(coming.stream(), stored).toList(), (_, _) -> true);
     }
 
     /// Decides after verifying the copies that would remain. Changes nothing.
@@ -71,7 +70,7 @@ public record Retention(
     }
 
     private List<StoredBackup> read() {
-        return folder.stream().map(LastCopies::abridged).toList();
+        return store.stream().map(LastCopies::abridged).toList();
     }
 
     private List<RetentionDecision> decide(
@@ -93,7 +92,7 @@ public record Retention(
                 .noneMatch(one -> one.tone() == Tone.DANGER || one.tone() == Tone.CAUTION);
     }
 
-    /// Carries out decisions. The caller has held the folder's lock since before [#decide].
+    /// Carries out decisions. The caller has held the store's lock since before [#decide].
     ///
     /// @return what was done; a remark of the tone `DANGER` for each backup found damaged
     public List<Remark> delete(List<RetentionDecision> decisions) {
@@ -104,20 +103,22 @@ public record Retention(
                         new Remark(
                                 Tone.DANGER,
                                 Phrase.of("retention.damaged", one.name()),
-                                DamageMark.update(one.backup().directory(), true)
-                                        .orElse(Phrase.verbatim(""))));
+                                one.backup().mark(true).orElse(Phrase.verbatim(""))));
             }
         }
         try {
-            ThinnedDraft.discardAll(folder);
-            var doomed = decisions.stream().filter(one -> !one.isKept()).toList();
-            var drafts = drafts(decisions, remarks);
-            boolean retired =
-                    (doomed.isEmpty() && drafts.isEmpty())
-                            || ReaderLock.of(folder.path())
-                                    .withoutReaders(() -> retire(drafts, doomed));
+            var doomed =
+                    decisions.stream()
+                            .filter(one -> !one.isKept())
+                            .map(one -> one.backup().name())
+                            .toList();
+            var remaining = new LinkedHashMap<String, Set<String>>();
+            decisions.stream()
+                    .filter(RetentionDecision::isThinned)
+                    .forEach(one -> remaining.put(one.backup().name(), one.remainingFiles()));
+            var thinned = store.remove(doomed, remaining, remarks::add);
             remarks.add(
-                    retired
+                    thinned.isPresent()
                             ? new Remark(
                                     Tone.OK,
                                     Phrase.of(
@@ -126,49 +127,17 @@ public record Retention(
                                             decisions.size() - doomed.size()),
                                     RetentionDecision.deleted(decisions))
                             : Remark.caution("retention.inUse"));
-            if (retired && !drafts.isEmpty()) {
-                remarks.add(Remark.neutral("retention.thinned", drafts.size()));
+            if (thinned.orElse(0) > 0) {
+                remarks.add(Remark.neutral("retention.thinned", thinned.getAsInt()));
             }
-            ThinnedDraft.discardAll(folder);
             RetentionDecision.lastCopies(decisions).ifPresent(remarks::add);
-            BackupDeletion.sweep(folder.path())
-                    .forEach(left ->
-                            remarks.add(Remark.neutral("retention.foreign", left.toString())));
+            remarks.addAll(store.sweep());
         } catch (IOException e) {
             remarks.add(
-                    Remark.danger(
-                            "retention.failed",
-                            folder.path().toString(),
-                            ArchiveTransfer.reason(e)));
+                    Remark.danger("retention.failed", store.location(), ArchiveTransfer.reason(e)));
+        } catch (StoreException e) {
+            remarks.add(Remark.danger("retention.failed", store.location(), e.words()));
         }
         return remarks;
-    }
-
-    /// Writes a draft of each backup that is to be thinned. One that fails stays whole, and does
-    /// not keep the others from freeing their space.
-    private static List<ThinnedDraft> drafts(
-            List<RetentionDecision> decisions, List<Remark> remarks) {
-        var drafts = new ArrayList<ThinnedDraft>();
-        for (var one : decisions.stream().filter(RetentionDecision::isThinned).toList()) {
-            try {
-                drafts.add(ThinnedDraft.write(one.backup(), one.remainingFiles()));
-            } catch (IOException e) {
-                remarks.add(
-                        Remark.danger(
-                                "retention.notThinned", one.name(), ArchiveTransfer.reason(e)));
-            }
-        }
-        return drafts;
-    }
-
-    private static void retire(List<ThinnedDraft> drafts, List<RetentionDecision> doomed)
-            throws IOException {
-        for (var draft : drafts) {
-            draft.publish();
-            BackupDeletion.retire(draft.original());
-        }
-        for (var one : doomed) {
-            BackupDeletion.retire(one.backup());
-        }
     }
 }

@@ -96,7 +96,7 @@ public record RetentionDecision(
     public String name() {
         return switch (backup.state()) {
             case INCOMPLETE -> backup.id() + "-incomplete";
-            case THINNED -> String.valueOf(backup.directory().getFileName());
+            case THINNED -> backup.name();
             default -> backup.id();
         };
     }

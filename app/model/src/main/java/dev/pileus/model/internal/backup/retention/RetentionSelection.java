@@ -5,7 +5,6 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,10 +30,10 @@ final class RetentionSelection {
     private final RetentionPolicy policy;
     private final Clock clock;
     private final BiPredicate<StoredBackup, BackupItem> isGood;
-    private final Map<Path, Boolean> checked = new HashMap<>();
-    private final Set<Path> damaged = new HashSet<>();
-    private final Map<Path, List<Phrase>> reasons = new HashMap<>();
-    private final Map<Path, List<BackupItem>> remaining = new HashMap<>();
+    private final Map<String, Boolean> checked = new HashMap<>();
+    private final Set<String> damaged = new HashSet<>();
+    private final Map<String, List<Phrase>> reasons = new HashMap<>();
+    private final Map<String, List<BackupItem>> remaining = new HashMap<>();
 
     private record Copy(StoredBackup backup, BackupItem item) {}
 
@@ -61,8 +60,8 @@ final class RetentionSelection {
         do {
             reasons.clear();
             remaining.clear();
-            backups.forEach(one ->
-                    exemption(one).ifPresent(why -> reasons.put(one.directory(), List.of(why))));
+            backups.forEach(
+                    one -> exemption(one).ifPresent(why -> reasons.put(one.name(), List.of(why))));
             counted = backups.stream().filter(one -> !isKept(one)).toList();
             counted.stream()
                     .filter(one -> one.state() != StoredBackup.State.THINNED)
@@ -74,16 +73,15 @@ final class RetentionSelection {
                 .map(one ->
                         new RetentionDecision(
                                 one,
-                                reasons.getOrDefault(one.directory(), List.of()),
-                                remaining.getOrDefault(one.directory(), one.items()),
-                                damaged.contains(one.directory())))
+                                reasons.getOrDefault(one.name(), List.of()),
+                                remaining.getOrDefault(one.name(), one.items()),
+                                damaged.contains(one.name())))
                 .toList();
     }
 
     /// Returns why a backup is neither counted nor deleted.
     private Optional<Phrase> exemption(StoredBackup backup) {
-        var state =
-                damaged.contains(backup.directory()) ? StoredBackup.State.DAMAGED : backup.state();
+        var state = damaged.contains(backup.name()) ? StoredBackup.State.DAMAGED : backup.state();
         if (!EnumSet.of(
                         StoredBackup.State.COMPLETE,
                         StoredBackup.State.INCOMPLETE,
@@ -105,7 +103,7 @@ final class RetentionSelection {
         for (var backup : series) {
             var why = (backup.isComplete() ? amongComplete : amongAll).get(backup.startedAt());
             if (why != null) {
-                reasons.put(backup.directory(), why);
+                reasons.put(backup.name(), why);
             }
         }
     }
@@ -131,11 +129,10 @@ final class RetentionSelection {
             }
             var last = LastCopies.of(backup, survivors.keySet());
             var staying = LastCopies.withVolumes(last, backup);
-            remaining.put(backup.directory(), staying);
+            remaining.put(backup.name(), staying);
             if (!last.isEmpty()) {
                 var names = DataIdentity.names(last.stream().map(BackupItem::identity).toList());
-                reasons.put(
-                        backup.directory(), List.of(Phrase.of(RetentionDecision.LAST_COPY, names)));
+                reasons.put(backup.name(), List.of(Phrase.of(RetentionDecision.LAST_COPY, names)));
             }
             var reliedOn =
                     Stream.of(
@@ -182,15 +179,15 @@ final class RetentionSelection {
     private boolean verify(Copy copy) {
         boolean good =
                 checked.computeIfAbsent(
-                        copy.backup().file(copy.item()),
+                        copy.backup().name() + "/" + copy.item().file(),
                         _ -> isGood.test(copy.backup(), copy.item()));
         if (!good) {
-            damaged.add(copy.backup().directory());
+            damaged.add(copy.backup().name());
         }
         return good;
     }
 
     private boolean isKept(StoredBackup backup) {
-        return reasons.containsKey(backup.directory());
+        return reasons.containsKey(backup.name());
     }
 }

@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
-import dev.pileus.base.internal.Sha256;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.OperationCalls.OperationOutcome;
@@ -15,22 +14,19 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.OwnerFiles;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.security.DigestOutputStream;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,7 +39,7 @@ record ArchiveDownload(
         ServerApi api,
         BackupSurvey survey,
         BackupSettings settings,
-        BackupDraft draft,
+        DraftFiles draft,
         StagedExports staged,
         SurveyReads reads) {
     private static final int ATTEMPTS = 3;
@@ -221,9 +217,9 @@ record ArchiveDownload(
                 owner.serverError(one);
                 throw unreadable;
             } catch (IOException e) {
-                throw staged.folder().unwritable(e);
+                throw staged.store().unwritable(e);
             } catch (UncheckedIOException e) {
-                throw staged.folder().unwritable(Objects.requireNonNull(e.getCause()));
+                throw staged.store().unwritable(Objects.requireNonNull(e.getCause()));
             }
         }
 
@@ -239,35 +235,30 @@ record ArchiveDownload(
         }
 
         private BackupItem save(InputStream content, long length) throws IOException {
-            long free = BackupRoom.free(owner.draft.directory()).orElse(Long.MAX_VALUE);
+            long free = owner.staged.store().free().orElse(Long.MAX_VALUE);
             if (length > free && !rewrites) {
                 throw new FailedException(
                         Phrase.of(
                                 "exports.disk.full",
-                                owner.settings.folder().toString(),
+                                owner.settings.folder(),
                                 new Phrase.Bytes(length),
                                 new Phrase.Bytes(free)));
             }
             var wanted = one.format(owner.settings);
             var format = rewrites ? LocalCompression.nearest(wanted) : wanted;
-            var name = owner.draft.fileFor(one, format);
-            var file = owner.draft.directory().resolve(name);
-            var digest = Sha256.newDigest();
-            try (var output = new DigestOutputStream(OwnerFiles.open(file), digest)) {
-                long unpacked = write(content, format, output);
-                requireUnchanged();
-                if (lost.finish()) {
-                    throw new AttributesFound();
-                }
-                OwnerFiles.sync(file);
-                var item =
-                        one.stored(
-                                name, Files.size(file), HexFormat.of().formatHex(digest.digest()));
-                return item.read(item.capture(), unpacked);
-            } catch (IOException | RuntimeException failed) {
-                Files.deleteIfExists(file);
-                throw failed;
-            }
+            var unpacked = new AtomicLong();
+            var file =
+                    owner.draft.store(
+                            owner.draft.fileFor(one, format),
+                            output -> {
+                                unpacked.set(write(content, format, output));
+                                requireUnchanged();
+                                if (lost.finish()) {
+                                    throw new AttributesFound();
+                                }
+                            });
+            var item = one.stored(file.file(), file.bytes(), file.sha256());
+            return item.read(item.capture(), unpacked.get());
         }
 
         private long write(InputStream content, ArchiveFormat format, OutputStream file) {

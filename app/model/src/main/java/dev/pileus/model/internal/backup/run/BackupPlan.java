@@ -11,17 +11,15 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.internal.backup.pause.Interruptions;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.OwnerFiles;
+import dev.pileus.model.internal.backup.store.BackupNames;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,8 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Takes a backup of a cluster into a local folder. It is prepared from requests of its own, not
-/// from the cached state, since it must know of every list that could not be read.
+/// Takes a backup of a cluster into a store. It is prepared from requests of its own, not from the
+/// cached state, since it must know of every list that could not be read.
 public final class BackupPlan {
     /// The age from which a plan reads the cluster again before it runs.
     private static final Duration STALE = Duration.ofSeconds(3);
@@ -41,13 +39,14 @@ public final class BackupPlan {
     private static final Timeouts PATIENT = Timeouts.DEFAULT.patient(Duration.ofMinutes(1));
 
     private final ClusterConnection connection;
+    private final BackupStore store;
     private final BackupPreview preview;
     private final Instant preparedAt;
     private final InstantSource time;
 
     /// Continues a run, for example with retention.
     public interface Completion {
-        /// Receives the new backup, complete or not, while the folder is still locked.
+        /// Receives the new backup, complete or not, while the store is still locked.
         ///
         /// @return remarks for the outcome; one of the tone `DANGER` makes it a failure
         List<Remark> stored(StoredBackup backup);
@@ -58,27 +57,32 @@ public final class BackupPlan {
 
     private BackupPlan(
             ClusterConnection connection,
+            BackupStore store,
             BackupPreview preview,
             Instant preparedAt,
             InstantSource time) {
         this.connection = connection;
+        this.store = store;
         this.preview = preview;
         this.preparedAt = preparedAt;
         this.time = time;
     }
 
-    /// Reads the cluster and the folder, and changes neither; blocks.
+    /// Reads the cluster and the store, and changes neither; blocks.
     ///
     /// @throws ClientException if the server, its members or its projects cannot be read
     public static BackupPlan prepare(
-            ClusterConnection connection, BackupSettings settings, InstantSource time) {
+            ClusterConnection connection,
+            BackupSettings settings,
+            BackupListing stored,
+            InstantSource time) {
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
-        var layout = Layout.read(api, survey, settings);
+        var layout = Layout.read(api, survey, settings, stored);
         var room = layout.room();
         var obstacles =
                 Stream.concat(
-                                folderFault(settings.folder()).or(room::obstacle).stream(),
+                                stored.store().obstacle().or(room::obstacle).stream(),
                                 survey.obstacles().stream())
                         .toList();
         var shortages = new ArrayList<Remark>();
@@ -99,20 +103,25 @@ public final class BackupPlan {
                         room,
                         shortages,
                         obstacles);
-        return new BackupPlan(connection, preview, time.instant(), time);
+        return new BackupPlan(connection, stored.store(), preview, time.instant(), time);
     }
 
     /// How the archives are read, and the room for them.
     private record Layout(CapturePlan capture, BackupRoom room) {
         /// Does without a snapshot of the default where only that keeps an export from fitting.
-        static Layout read(ServerApi api, BackupSurvey survey, BackupSettings settings) {
-            var wanted = read(api, survey, settings, Set.of());
+        static Layout read(
+                ServerApi api, BackupSurvey survey, BackupSettings settings, BackupListing stored) {
+            var wanted = read(api, survey, settings, stored, Set.of());
             var cramped = wanted.room.cramped();
-            return cramped.isEmpty() ? wanted : read(api, survey, settings, cramped);
+            return cramped.isEmpty() ? wanted : read(api, survey, settings, stored, cramped);
         }
 
         private static Layout read(
-                ServerApi api, BackupSurvey survey, BackupSettings settings, Set<String> cramped) {
+                ServerApi api,
+                BackupSurvey survey,
+                BackupSettings settings,
+                BackupListing stored,
+                Set<String> cramped) {
             var capture =
                     new CapturePlan(
                             survey.inventory(),
@@ -120,29 +129,8 @@ public final class BackupPlan {
                             settings.consistency(),
                             cramped,
                             survey.obscured());
-            return new Layout(capture, BackupRoom.read(api, survey, capture, settings));
+            return new Layout(capture, BackupRoom.read(api, survey, capture, settings, stored));
         }
-    }
-
-    /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
-    private static Optional<Remark> folderFault(Path folder) {
-        var existing =
-                Files.exists(folder, LinkOption.NOFOLLOW_LINKS)
-                        ? folder
-                        : folder.resolveSibling("");
-        if (!Files.isDirectory(existing)) {
-            return Optional.of(
-                    Remark.danger(
-                            Files.exists(existing) ? "backup.folder.file" : "backup.file.missing",
-                            existing.toString()));
-        }
-        return Files.isWritable(existing)
-                ? Optional.empty()
-                : Optional.of(
-                        Remark.danger(
-                                "backup.folder.unwritable",
-                                existing.toString(),
-                                Phrase.of("exports.file.denied")));
     }
 
     public BackupPreview preview() {
@@ -155,7 +143,7 @@ public final class BackupPlan {
 
     /// Returns the backup that the run is expected to store, without sizes and checksums.
     public StoredBackup expected() {
-        var id = BackupFolder.ID.format(preparedAt);
+        var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
                         BackupManifest.VERSION,
@@ -167,7 +155,8 @@ public final class BackupPlan {
                         preview.survey().omissions());
         return new StoredBackup(
                 id,
-                settings().folder().resolve(id + BackupFolder.PARTIAL),
+                store,
+                id + BackupNames.PARTIAL,
                 preview.isIncomplete()
                         ? StoredBackup.State.INCOMPLETE
                         : StoredBackup.State.COMPLETE,
@@ -178,18 +167,18 @@ public final class BackupPlan {
     /// Takes the backup; blocks.
     public Outcome run(PlanRunner.Permit permit, Progress progress, Completion completion) {
         var api = permit.server().within(PATIENT);
-        var folder = new BackupFolder(settings().folder());
+
         try (var interruptions = new Interruptions(connection, api, time)) {
-            // Comes first, so that no fault of the folder leaves an instance paused.
+            // Comes first, so that no fault of the store leaves an instance paused.
             boolean resumed = interruptions.recover();
             try {
-                refuse(folderFault(folder.path()).stream().toList());
-                OwnerFiles.createFolder(folder.path());
-                try (var _ = folder.lock()) {
+                refuse(store.obstacle().stream().toList());
+                store.create();
+                try (var _ = store.lock()) {
                     return take(api, interruptions, resumed, progress, completion);
                 }
             } catch (IOException e) {
-                return failed(folder.unwritable(e).words(), interruptions, completion);
+                return failed(store.unwritable(e).words(), interruptions, completion);
             } catch (ClientException | FailedException e) {
                 return failed(ErrorTexts.of(e), interruptions, completion);
             }
@@ -203,37 +192,38 @@ public final class BackupPlan {
             Progress progress,
             Completion completion)
             throws IOException {
-        var folder = new BackupFolder(settings().folder());
+
         var started = time.instant();
         progress.tell(Phrase.of("backup.preparing"), -1);
         boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
         var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
         var source = survey.source(preview.cluster());
-        var staged = new StagedExports(folder, api, source.certificate(), time);
+        var staged = new StagedExports(store, api, source.certificate(), time);
         staged.clearAll();
         // Measures a shortage again, which the leftovers of a killed run may have caused.
         var layout =
                 stale || !preview.room().refused().isEmpty()
-                        ? Layout.read(api, survey, settings())
+                        ? Layout.read(api, survey, settings(), BackupListing.of(store))
                         : new Layout(preview.capture(), preview.room());
         var capture = layout.capture();
         var room = layout.room();
         refuse(room.obstacle().stream().toList());
-        try (var draft = BackupDraft.begin(folder, started)) {
+        try (var draft = store.begin(started, source)) {
+            var files = new DraftFiles(draft);
             // Claims the names in a fixed order, so that each run resolves collisions alike.
-            survey.candidates().forEach(one -> draft.fileFor(one, one.format(settings())));
+            survey.candidates().forEach(one -> files.fileFor(one, one.format(settings())));
             var reads = new SurveyReads();
             var definitions = new DefinitionReader(api, survey, reads).read();
             var queue =
                     new ExportQueue(
-                            new ArchiveDownload(api, survey, settings(), draft, staged, reads),
+                            new ArchiveDownload(api, survey, settings(), files, staged, reads),
                             capture,
                             interruptions,
                             room,
                             progress);
             var items = queue.run();
-            new ClusterExport(api, survey, draft, reads, progress).run();
+            new ClusterExport(api, survey, files, reads, progress).run();
             var omissions = ConcurrentChanges.review(api, survey, reads);
             int leftovers = staged.clearAll();
             var manifest =
@@ -245,7 +235,7 @@ public final class BackupPlan {
                             settings().scope(),
                             items,
                             omissions,
-                            draft.attachments());
+                            files.attachments());
             var backup = draft.publish(manifest, definitions);
             var remarks = new ArrayList<>(backup.remarks());
             remarks.addAll(capture.remarks());

@@ -52,7 +52,7 @@ public record BackupPreview(
     public PlanSheet sheet(Messages messages, String after) {
         return new PlanSheet(
                 messages.text("backup.plan.title", cluster),
-                messages.text("backup.plan.subtitle", settings.folder().toString()),
+                messages.text("backup.plan.subtitle", settings.folder()),
                 verdicts(),
                 List.of(
                         messages.text("plan.subject"),

@@ -3,14 +3,13 @@ package dev.pileus.model.internal.backup.run;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,13 +45,19 @@ record BackupRoom(
     private static final int NAMED = 5;
 
     static BackupRoom read(
-            ServerApi api, BackupSurvey survey, CapturePlan capture, BackupSettings settings) {
-        var previous = previous(survey, settings);
+            ServerApi api,
+            BackupSurvey survey,
+            CapturePlan capture,
+            BackupSettings settings,
+            BackupListing stored) {
+        var previous = previous(survey, settings, stored);
         var sizes = new HashMap<String, Long>();
         previous.forEach((label, item) -> sizes.put(label, item.bytes()));
         // The run first removes the draft of a killed one, which frees an unknown amount.
         long required =
-                sizes.isEmpty() || !new BackupFolder(settings.folder()).partial().isEmpty()
+                sizes.isEmpty()
+                                || stored.names().stream()
+                                        .anyMatch(name -> name.endsWith(BackupNames.PARTIAL))
                         ? 0
                         : sizes.values().stream().mapToLong(Long::longValue).sum()
                                 + survey.imageBytes();
@@ -87,7 +92,7 @@ record BackupRoom(
                 sizes,
                 unsized,
                 required,
-                free(settings.folder()),
+                stored.store().free(),
                 staged,
                 survey.candidates().stream()
                         .filter(capture::takesSnapshot)
@@ -97,36 +102,25 @@ record BackupRoom(
                 memberFree);
     }
 
-    /// Returns the free bytes of a folder, or else of its parent. Some shares report no capacity.
-    static OptionalLong free(Path folder) {
-        var existing = (Files.exists(folder) ? folder : folder.resolveSibling("")).toFile();
-        return existing.getTotalSpace() > 0
-                ? OptionalLong.of(existing.getUsableSpace())
-                : OptionalLong.empty();
-    }
-
     /// Returns, by label, each candidate's newest archive of the same format.
-    private static Map<String, BackupItem> previous(BackupSurvey survey, BackupSettings settings) {
+    private static Map<String, BackupItem> previous(
+            BackupSurvey survey, BackupSettings settings, BackupListing stored) {
         var items = new HashMap<String, BackupItem>();
-        if (!Files.isDirectory(settings.folder()) || !Files.isReadable(settings.folder())) {
-            return items;
-        }
         var extensions = new HashMap<DataIdentity, String>();
         survey.candidates()
                 .forEach(one -> extensions.put(one.identity(), one.format(settings).extension()));
         var certificate = survey.server().environment().certificateFingerprint();
-        new BackupFolder(settings.folder())
-                .stream()
-                        .flatMap(one -> one.manifest().stream())
-                        .filter(one -> one.cluster().certificate().equals(certificate))
-                        .takeWhile(_ -> items.size() < extensions.size())
-                        .flatMap(one -> one.items().stream())
-                        .forEach(item -> {
-                            var extension = extensions.get(item.identity());
-                            if (extension != null && item.file().endsWith(extension)) {
-                                items.putIfAbsent(item.label(), item);
-                            }
-                        });
+        stored.stream()
+                .flatMap(one -> one.manifest().stream())
+                .filter(one -> one.cluster().certificate().equals(certificate))
+                .takeWhile(_ -> items.size() < extensions.size())
+                .flatMap(one -> one.items().stream())
+                .forEach(item -> {
+                    var extension = extensions.get(item.identity());
+                    if (extension != null && item.file().endsWith(extension)) {
+                        items.putIfAbsent(item.label(), item);
+                    }
+                });
         return items;
     }
 

@@ -10,14 +10,15 @@ import java.util.Locale;
 
 /// What to back up, and where to.
 ///
+/// @param folder the location of the store
 /// @param compression one of [#COMPRESSIONS]; empty for gzip
 public record BackupSettings(
-        Path folder, BackupScope scope, String compression, Consistency consistency) {
+        String folder, BackupScope scope, String compression, Consistency consistency) {
     /// The compressions in which a truncated archive is recognized; the first is the default.
     public static final List<String> COMPRESSIONS = List.of("gzip", "zstd", "xz", "none");
 
     public BackupSettings {
-        folder = folder.toAbsolutePath();
+
         compression = compression.isEmpty() ? COMPRESSIONS.getFirst() : compression;
         if (!COMPRESSIONS.contains(compression)) {
             throw new FailedException(
@@ -26,6 +27,11 @@ public record BackupSettings(
                             compression,
                             String.join(", ", COMPRESSIONS)));
         }
+    }
+
+    public BackupSettings(
+            Path folder, BackupScope scope, String compression, Consistency consistency) {
+        this(folder.toAbsolutePath().toString(), scope, compression, consistency);
     }
 
     public BackupSettings(Path folder, BackupScope scope, String compression) {

@@ -61,7 +61,7 @@ final class CaptureSession implements AutoCloseable {
                         disk.label(), download.staged().addSnapshot(disk.candidate().source()));
             }
         } catch (IOException e) {
-            throw download.staged().folder().unwritable(e);
+            throw download.staged().store().unwritable(e);
         }
         if (!group.targets().isEmpty()) {
             var limit = group.interrupts() ? group.maxPause() : EXPIRY;

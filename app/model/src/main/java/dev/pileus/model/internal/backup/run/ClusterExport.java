@@ -29,7 +29,7 @@ import java.util.concurrent.CancellationException;
 record ClusterExport(
         ServerApi api,
         BackupSurvey survey,
-        BackupDraft draft,
+        DraftFiles draft,
         SurveyReads reads,
         Progress progress) {
     private static final int BUFFER = 1 << 16;

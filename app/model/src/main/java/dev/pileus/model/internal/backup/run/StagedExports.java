@@ -6,6 +6,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -25,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// The journal of the temporary backups and snapshots that runs into one folder create on servers.
+/// The journal of the temporary backups and snapshots that runs into one store create on servers.
 /// Each is noted in a file before it is requested. Only noted ones are ever deleted, so never a
-/// user's, nor that of a run into another folder. The caller holds the folder's lock.
+/// user's, nor that of a run into another store. The caller holds the store's lock.
 ///
 /// @param cluster the fingerprint of the cluster's certificate
-record StagedExports(BackupFolder folder, ServerApi api, String cluster, InstantSource time) {
+record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSource time) {
     private static final int VERSION = 1;
     private static final Pattern SNAPSHOT = Pattern.compile("pileus-backup-[0-9a-f]{12}");
     private static final Pattern NOTE =
@@ -75,7 +76,7 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
         }
     }
 
-    /// Returns whether a snapshot is of a run into any folder.
+    /// Returns whether a snapshot is of a run into any store.
     static boolean isTemporarySnapshot(String name) {
         return SNAPSHOT.matcher(name).matches();
     }
@@ -91,7 +92,7 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
     /// Deletes all that is noted for this cluster, and returns how many may remain.
     int clearAll() {
         return (int)
-                folder.entries().stream()
+                BackupFolder.entries(store.workspace()).stream()
                         .map(entry -> NOTE.matcher(String.valueOf(entry.getFileName())))
                         .filter(Matcher::matches)
                         .filter(note -> !clear(note.group(1)))
@@ -138,6 +139,6 @@ record StagedExports(BackupFolder folder, ServerApi api, String cluster, Instant
     }
 
     private Path file(String name) {
-        return folder.path().resolve("." + name + ".staged");
+        return store.workspace().resolve("." + name + ".staged");
     }
 }

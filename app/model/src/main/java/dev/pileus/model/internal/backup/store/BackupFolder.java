@@ -1,129 +1,143 @@
 package dev.pileus.model.internal.backup.store;
 
-import dev.pileus.api.Json;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
-import java.time.format.ResolverStyle;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// A folder with backups of any clusters, each in a folder of its own. Ignores other entries.
-/// Methods block, and throw a [FailedException] with a text for the user.
-public record BackupFolder(Path path) {
-    public static final DateTimeFormatter ID =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
-                    .withResolverStyle(ResolverStyle.STRICT)
-                    .withZone(ZoneOffset.UTC);
-    public static final String INCOMPLETE = "-incomplete";
-    static final String THINNED = "-thinned";
-    public static final String PARTIAL = ".partial";
-    private static final Pattern NAME =
-            Pattern.compile("(\\d{8}T\\d{6}Z)(-incomplete|-thinned(?:-\\d+)?|\\.partial)?");
-
-    /// The right to add and delete backups. The system releases it when the process ends.
-    public interface Lock extends AutoCloseable {
-        @Override
-        void close();
-    }
-
-    /// Returns the backups, newest first. Fails if the folder does not exist.
-    public List<StoredBackup> list() {
-        return stream().toList();
-    }
-
-    /// Reads the backups one by one, newest first.
-    public Stream<StoredBackup> stream() {
-        return named(_ -> true);
-    }
-
-    public List<StoredBackup> partial() {
-        return named(name -> name.endsWith(PARTIAL)).toList();
-    }
-
-    private Stream<StoredBackup> named(Predicate<String> wanted) {
-        return entries().stream()
-                .filter(entry -> wanted.test(String.valueOf(entry.getFileName())))
-                .flatMap(entry -> read(entry).stream());
-    }
-
-    /// Returns the backup with an ID or folder name, without regard to the time.
-    public StoredBackup read(String id) {
-        return read(id, Instant.MAX);
-    }
-
-    /// Returns the backup with an ID or folder name. `latest` is the newest that has ended and is
-    /// not thinned; one that is dated in the future only if there is no other.
-    public StoredBackup read(String id, Instant now) {
-        Predicate<String> whole = name -> !name.endsWith(PARTIAL) && !name.contains(THINNED);
-        var found =
-                id.equals("latest")
-                        ? named(whole)
-                                .filter(one -> !one.isFuture(now))
-                                .findFirst()
-                                .or(() -> named(whole).findFirst())
-                        : named(name -> name.equals(id) || idOf(name).equals(id))
-                                .min(Comparator.comparing(StoredBackup::directory));
-        return found.orElseThrow(
-                () -> new FailedException(Phrase.of("backup.unknown", path.toString(), id)));
-    }
-
-    /// Returns the ID in the name of a backup's folder; an empty text for any other name.
-    public static String idOf(String name) {
-        var parts = NAME.matcher(name);
-        return parts.matches() ? parts.group(1) : "";
+/// A folder with backups, each in a folder of its own. It is its own workspace.
+public record BackupFolder(Path path) implements BackupStore {
+    public BackupFolder {
+        path = path.toAbsolutePath();
     }
 
     /// Reads the folder of one backup, which may have been copied under another name.
     public static StoredBackup readOne(Path directory) {
-        return read(directory)
-                .orElseGet(() -> {
-                    var found = StoredBackup.read(ID.format(Instant.EPOCH), directory);
-                    return StoredBackup.read(ID.format(found.startedAt()), directory);
-                });
+        var own = directory.toAbsolutePath();
+        own = own.endsWith(".") || own.endsWith("..") ? own.normalize() : own;
+        return StoredBackup.read(
+                new BackupFolder(Objects.requireNonNullElse(own.getParent(), own)),
+                Objects.toString(own.getFileName(), ""));
     }
 
-    /// Takes the lock of an existing folder, or fails at once. It is not reentrant.
-    public Lock lock() {
-        try {
-            var lock = writerLock();
-            if (!lock.acquire()) {
-                throw new FailedException(Phrase.of("backup.folder.locked", path.toString()));
-            }
-            return lock::release;
+    @Override
+    public Optional<StoredBackup> single() {
+        return Files.exists(path.resolve(BackupManifest.FILE))
+                        || Files.exists(path.resolve(BackupDefinitions.FILE))
+                ? Optional.of(readOne(path))
+                : Optional.empty();
+    }
+
+    @Override
+    public String location() {
+        return path.normalize().toString();
+    }
+
+    @Override
+    public Path workspace() {
+        return path;
+    }
+
+    @Override
+    public boolean deduplicates() {
+        return false;
+    }
+
+    @Override
+    public boolean exists() {
+        return Files.isDirectory(path);
+    }
+
+    /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
+    @Override
+    public Optional<Remark> obstacle() {
+        var existing =
+                Files.exists(path, LinkOption.NOFOLLOW_LINKS) ? path : path.resolveSibling("");
+        if (!Files.isDirectory(existing)) {
+            return Optional.of(
+                    Remark.danger(
+                            Files.exists(existing) ? "backup.folder.file" : "backup.file.missing",
+                            existing.toString()));
+        }
+        return Files.isWritable(existing)
+                ? Optional.empty()
+                : Optional.of(
+                        Remark.danger(
+                                "backup.folder.unwritable",
+                                existing.toString(),
+                                Phrase.of("exports.file.denied")));
+    }
+
+    @Override
+    public void create() throws IOException {
+        OwnerFiles.createFolder(path);
+    }
+
+    /// Asks the parent of a missing folder. Some shares report no capacity.
+    @Override
+    public OptionalLong free() {
+        var existing = (Files.exists(path) ? path : path.resolveSibling("")).toFile();
+        return existing.getTotalSpace() > 0
+                ? OptionalLong.of(existing.getUsableSpace())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public List<String> names() {
+        return entries(path).stream()
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .filter(name -> !BackupNames.idOf(name).isEmpty())
+                .filter(name -> Files.isDirectory(path.resolve(name), LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    /// Lists a folder in descending order.
+    public static List<Path> entries(Path folder) {
+        try (var entries = Files.list(folder)) {
+            return entries.sorted(Comparator.reverseOrder()).toList();
         } catch (IOException e) {
-            throw unwritable(e);
+            throw new StoreException(BackupVerifier.unreadable(folder.toString(), e));
         }
     }
 
-    /// Returns whether a run holds the lock; false if that cannot be told.
-    public boolean isLocked() {
+    @Override
+    public BackupFiles files(String name) {
+        return new FolderFiles(path.resolve(name));
+    }
+
+    @Override
+    public boolean holds(String name) {
+        return Files.exists(path.resolve(name).resolve(BackupManifest.FILE))
+                && !files(name).isMarked();
+    }
+
+    @Override
+    public boolean holds(String name, String file, long bytes) {
         try {
-            var lock = writerLock();
-            boolean free = lock.acquire();
-            lock.release();
-            return !free;
-        } catch (IOException unwritable) {
+            return Files.size(path.resolve(name).resolve(file)) == bytes;
+        } catch (IOException missing) {
             return false;
         }
     }
 
-    private WriterLock writerLock() throws IOException {
-        return new WriterLock(path.toRealPath().resolve(".pileus.lock"));
+    @Override
+    public BackupDraft begin(Instant now, BackupManifest.Source cluster) throws IOException {
+        return FolderDraft.begin(this, now);
     }
 
     /// Writes the definitions, manifest and checksums of a backup whose archives are in
@@ -131,55 +145,56 @@ public record BackupFolder(Path path) {
     public static void describe(
             Path directory, BackupManifest manifest, BackupDefinitions definitions)
             throws IOException {
-        var json = Json.mapper().writerWithDefaultPrettyPrinter();
-        OwnerFiles.write(
-                directory.resolve(BackupDefinitions.FILE),
-                json.writeValueAsString(definitions) + "\n");
-        OwnerFiles.write(
-                directory.resolve(BackupManifest.FILE), json.writeValueAsString(manifest) + "\n");
-        ChecksumFile.write(directory, manifest);
-    }
-
-    public FailedException unwritable(IOException failure) {
-        return new FailedException(
-                Phrase.of(
-                        "backup.folder.unwritable",
-                        path.toString(),
-                        ArchiveTransfer.reason(failure)));
-    }
-
-    public List<Path> entries() {
-        try (var entries = Files.list(path)) {
-            return entries.sorted(Comparator.reverseOrder()).toList();
-        } catch (IOException e) {
-            throw new FailedException(BackupVerifier.unreadable(path, e));
+        for (var file : manifest.describe(definitions).entrySet()) {
+            OwnerFiles.write(directory.resolve(file.getKey()), file.getValue());
         }
     }
 
-    private static Optional<StoredBackup> read(Path entry) {
-        var name = NAME.matcher(String.valueOf(entry.getFileName()));
-        if (!name.matches()
-                || !isTime(name.group(1))
-                || !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                PARTIAL.equals(name.group(2))
-                        ? new StoredBackup(
-                                name.group(1),
-                                entry,
-                                StoredBackup.State.PARTIAL,
-                                Optional.empty(),
-                                List.of(Phrase.of("backup.partial")))
-                        : StoredBackup.read(name.group(1), entry));
+    @Override
+    public OptionalInt remove(
+            List<String> deleted, Map<String, Set<String>> thinned, Consumer<Remark> problems)
+            throws IOException {
+        ThinnedDraft.discardAll(this);
+        var drafts = new ArrayList<ThinnedDraft>();
+        thinned.forEach((name, files) -> {
+            try {
+                drafts.add(ThinnedDraft.write(this, name, files));
+            } catch (IOException e) {
+                problems.accept(
+                        Remark.danger("retention.notThinned", name, ArchiveTransfer.reason(e)));
+            }
+        });
+        boolean retired =
+                (deleted.isEmpty() && drafts.isEmpty())
+                        || ReaderLock.of(path).withoutReaders(() -> retire(drafts, deleted));
+        return retired ? OptionalInt.of(drafts.size()) : OptionalInt.empty();
     }
 
-    private static boolean isTime(String id) {
-        try {
-            var _ = ID.parse(id);
-            return true;
-        } catch (DateTimeParseException e) {
-            return false;
+    private void retire(List<ThinnedDraft> drafts, List<String> deleted) throws IOException {
+        for (var draft : drafts) {
+            draft.publish();
+            BackupDeletion.retire(draft.source());
         }
+        for (var name : deleted) {
+            BackupDeletion.retire(path.resolve(name));
+        }
+    }
+
+    @Override
+    public List<Remark> sweep() throws IOException {
+        ThinnedDraft.discardAll(this);
+        return BackupDeletion.sweep(path).stream()
+                .map(left -> Remark.neutral("retention.foreign", left.toString()))
+                .toList();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof BackupFolder folder && location().equals(folder.location());
+    }
+
+    @Override
+    public int hashCode() {
+        return location().hashCode();
     }
 }

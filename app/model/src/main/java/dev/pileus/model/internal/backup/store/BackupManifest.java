@@ -1,9 +1,16 @@
 package dev.pileus.model.internal.backup.store;
 
+import dev.pileus.api.Json;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The content of `manifest.json`: what a backup holds, and what it lacks.
 ///
@@ -83,5 +90,37 @@ public record BackupManifest(
     public long bytes() {
         return items.stream().mapToLong(BackupItem::bytes).sum()
                 + attachments.stream().mapToLong(BackupAttachment::bytes).sum();
+    }
+
+    /// Returns the contents of the files that describe a backup, by their names.
+    public Map<String, byte[]> describe(BackupDefinitions definitions) {
+        var json = Json.mapper().writerWithDefaultPrettyPrinter();
+        var defined =
+                (json.writeValueAsString(definitions) + "\n").getBytes(StandardCharsets.UTF_8);
+        var own = (json.writeValueAsString(this) + "\n").getBytes(StandardCharsets.UTF_8);
+        var files = new LinkedHashMap<String, byte[]>();
+        files.put(BackupDefinitions.FILE, defined);
+        files.put(FILE, own);
+        files.put(ChecksumFile.NAME, ChecksumFile.of(this, own, defined));
+        return files;
+    }
+
+    /// Returns the manifest of a backup that has only some of these archives, and no attachments.
+    ///
+    /// @param files the [BackupItem#file] of each archive to keep
+    public BackupManifest thinned(Set<String> files) {
+        ObjectNode tree = Json.mapper().valueToTree(this);
+        tree.remove("attachments");
+        var items = tree.putArray("items");
+        var omissions = tree.withArrayProperty("omissions");
+        for (var item : this.items) {
+            if (files.contains(item.file())) {
+                items.add(Json.mapper().<JsonNode>valueToTree(item));
+            } else {
+                var removed = new BackupOmission(BackupOmission.Reason.THINNED, item.label(), "");
+                omissions.add(Json.mapper().<JsonNode>valueToTree(removed));
+            }
+        }
+        return Json.mapper().treeToValue(tree, BackupManifest.class);
     }
 }

@@ -3,7 +3,6 @@ package dev.pileus.model.internal.backup.store;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +16,8 @@ import java.util.stream.Stream;
 /// @param remarks the damage, then what is missing, then what no backup holds, then what was read
 ///   while running
 public record BackupSummary(
-        Path directory,
+        BackupStore store,
+        String name,
         Instant startedAt,
         StoredBackup.State state,
         String cluster,
@@ -47,7 +47,8 @@ public record BackupSummary(
                         .sorted(Comparator.comparing(one -> !one.reason().isFault()))
                         .map(BackupOmission::remark);
         return new BackupSummary(
-                backup.directory(),
+                backup.store(),
+                backup.name(),
                 backup.startedAt(),
                 damage.isEmpty() ? backup.state() : StoredBackup.State.DAMAGED,
                 manifest.map(one -> one.cluster().name()).orElse(""),

@@ -5,11 +5,8 @@ import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,7 +20,7 @@ public final class BackupVerifier {
 
     private BackupVerifier() {}
 
-    /// Reads all files, sets or clears the [DamageMark], and returns the damage found. An
+    /// Reads all files, sets or clears the mark of damage, and returns the damage found. An
     /// incomplete backup may have none.
     ///
     /// @param progress receives the bytes read so far, and may throw to cancel
@@ -32,15 +29,11 @@ public final class BackupVerifier {
             return backup.problems();
         }
         try (var _ = backup.hold()) {
-            var current = StoredBackup.read(backup.id(), backup.directory());
+            var current = StoredBackup.read(backup.store(), backup.name());
             var problems = problems(current, progress);
             return current.state() == StoredBackup.State.NEWER
-                            || Files.notExists(backup.directory().resolve(BackupManifest.FILE))
                     ? problems
-                    : Stream.concat(
-                                    problems.stream(),
-                                    DamageMark.update(backup.directory(), !problems.isEmpty())
-                                            .stream())
+                    : Stream.concat(problems.stream(), backup.mark(!problems.isEmpty()).stream())
                             .toList();
         }
     }
@@ -50,7 +43,7 @@ public final class BackupVerifier {
         long read = 0;
         for (var item : current.manifest().map(BackupVerifier::listed).orElse(List.of())) {
             long before = read;
-            verify(current.directory(), item, done -> progress.accept(before + done))
+            verify(current.files(), item, done -> progress.accept(before + done))
                     .ifPresent(problems::add);
             read += item.bytes();
         }
@@ -60,12 +53,12 @@ public final class BackupVerifier {
     /// Reads one archive, and returns its damage if it has any.
     public static Optional<Phrase> verify(
             StoredBackup backup, BackupItem item, LongConsumer progress) {
-        return verify(backup.directory(), asFile(item), progress);
+        return verify(backup.files(), asFile(item), progress);
     }
 
-    static Optional<Phrase> verify(Path directory, BackupAttachment item, LongConsumer progress) {
-        return checkSize(directory, item)
-                .or(() -> checkContent(directory.resolve(item.file()), item, progress));
+    static Optional<Phrase> verify(
+            BackupFiles files, BackupAttachment item, LongConsumer progress) {
+        return files.checkSize(item).or(() -> checkContent(files, item, progress));
     }
 
     /// Returns all files whose size and checksum a manifest records.
@@ -80,29 +73,10 @@ public final class BackupVerifier {
         return new BackupAttachment(item.file(), item.bytes(), item.sha256());
     }
 
-    /// Checks that a file has the recorded size, and that no link leads to it.
-    static Optional<Phrase> checkSize(Path directory, BackupAttachment item) {
-        try {
-            var file = directory.resolve(item.file());
-            if (!file.toRealPath().startsWith(directory.toRealPath())
-                    || !Files.isRegularFile(file)) {
-                return Optional.of(Phrase.of("backup.file.foreign", item.file()));
-            }
-            long size = Files.size(file);
-            return size == item.bytes()
-                    ? Optional.empty()
-                    : Optional.of(Phrase.of("backup.file.size", item.file(), size, item.bytes()));
-        } catch (InvalidPathException e) {
-            return Optional.of(Phrase.of("backup.file.foreign", item.file()));
-        } catch (IOException e) {
-            return Optional.of(unreadable(directory, e));
-        }
-    }
-
     private static Optional<Phrase> checkContent(
-            Path file, BackupAttachment item, LongConsumer progress) {
+            BackupFiles files, BackupAttachment item, LongConsumer progress) {
         var digest = Sha256.newDigest();
-        try (var input = Files.newInputStream(file)) {
+        try (var input = files.open(item.file())) {
             var buffer = new byte[BUFFER];
             long done = 0;
             for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
@@ -111,25 +85,22 @@ public final class BackupVerifier {
                 progress.accept(done);
             }
         } catch (IOException e) {
-            return Optional.of(unreadable(file, e));
+            return Optional.of(unreadable(files.location() + "/" + item.file(), e));
         }
         return HexFormat.of().formatHex(digest.digest()).equals(item.sha256())
                 ? Optional.empty()
                 : Optional.of(Phrase.of("backup.file.changed", item.file()));
     }
 
-    static Phrase unreadable(Path path, IOException failure) {
+    /// Describes a failure to read a file or folder.
+    public static Phrase unreadable(String path, IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing ->
                     Phrase.of("backup.file.missing", String.valueOf(missing.getFile()));
-            case NotDirectoryException _ -> Phrase.of("backup.folder.file", path.toString());
+            case NotDirectoryException _ -> Phrase.of("backup.folder.file", path);
             case AccessDeniedException denied ->
                     Phrase.of("backup.file.denied", String.valueOf(denied.getFile()));
-            default ->
-                    Phrase.of(
-                            "backup.file.unreadable",
-                            path.toString(),
-                            ArchiveTransfer.reason(failure));
+            default -> Phrase.of("backup.file.unreadable", path, ArchiveTransfer.reason(failure));
         };
     }
 }

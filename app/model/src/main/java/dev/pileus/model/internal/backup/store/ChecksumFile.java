@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pileus.base.internal.Sha256;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,23 +25,22 @@ final class ChecksumFile {
     /// @param resaved the files that match but for line ends or a byte order mark
     record Comparison(Optional<String> changed, List<String> resaved) {}
 
-    /// Writes the checksums of the manifest and definitions in a folder, and of the archives.
-    static void write(Path directory, BackupManifest manifest) throws IOException {
-        var text = new StringBuilder();
-        for (var name : List.of(BackupManifest.FILE, BackupDefinitions.FILE)) {
-            text.append(line(Sha256.hex(Files.readAllBytes(directory.resolve(name))), name));
-        }
-        OwnerFiles.write(directory.resolve(NAME), text + listed(manifest));
+    /// Returns the checksums of a manifest's and the definitions' texts, and of the archives.
+    static byte[] of(BackupManifest manifest, byte[] manifestText, byte[] definitionsText) {
+        return (line(Sha256.hex(manifestText), BackupManifest.FILE)
+                        + line(Sha256.hex(definitionsText), BackupDefinitions.FILE)
+                        + listed(manifest))
+                .getBytes(UTF_8);
     }
 
     /// Compares the manifest, the definitions and the checksum file itself. Reads no archive.
-    static Comparison compare(Path directory, BackupManifest manifest) throws IOException {
-        var bytes = Files.readAllBytes(directory.resolve(NAME));
+    static Comparison compare(BackupFiles files, BackupManifest manifest) throws IOException {
+        var bytes = files.readAll(NAME);
         var stored = normalized(bytes);
         var expected = new StringBuilder();
         var resaved = new ArrayList<String>();
         for (var name : List.of(BackupManifest.FILE, BackupDefinitions.FILE)) {
-            var content = Files.readAllBytes(directory.resolve(name));
+            var content = files.readAll(name);
             var line = line(Sha256.hex(content), name);
             if (!stored.contains(line)) {
                 var original =

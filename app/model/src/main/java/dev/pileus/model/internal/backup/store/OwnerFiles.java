@@ -62,8 +62,12 @@ public final class OwnerFiles {
 
     /// Writes a text durably, but not atomically.
     public static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void write(Path file, byte[] content) throws IOException {
         try (var output = open(file)) {
-            output.write(text.getBytes(StandardCharsets.UTF_8));
+            output.write(content);
         }
         sync(file);
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.backup.store;
 
-import dev.pileus.base.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -11,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps retention from deleting backups while a restore or verification reads their folder.
-/// Readers share a file lock, which the system releases when their process ends. Thread-safe.
+/// Keeps retention from deleting backups while a restore or verification reads their store. Readers
+/// share a file lock, which the system releases when their process ends. Thread-safe.
 public final class ReaderLock {
     private static final Logger LOG = LoggerFactory.getLogger(ReaderLock.class);
     private static final Map<Path, ReaderLock> FOLDERS = new ConcurrentHashMap<>();
@@ -38,11 +37,11 @@ public final class ReaderLock {
     }
 
     /// Takes the lock for reading. Goes on without it if it is unavailable, as on a read-only disk.
-    static BackupFolder.Lock hold(Path backup) {
+    static BackupStore.Lock hold(Path folder) {
         try {
-            return of(DurableFiles.directory(backup)).share();
+            return of(folder).share();
         } catch (IOException e) {
-            LOG.info("Reading {} without a lock: {}", backup, e.toString());
+            LOG.info("Reading {} without a lock: {}", folder, e.toString());
             return () -> {};
         }
     }
@@ -61,7 +60,7 @@ public final class ReaderLock {
         }
     }
 
-    private synchronized BackupFolder.Lock share() throws IOException {
+    private synchronized BackupStore.Lock share() throws IOException {
         if (readers++ == 0) {
             try {
                 shared = Optional.of(open(StandardOpenOption.READ));

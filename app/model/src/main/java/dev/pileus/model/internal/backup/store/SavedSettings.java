@@ -7,7 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public record SavedSettings(
     public static SavedSettings read(StoredBackup backup) {
         var file = verified(backup, files(backup, FILE).getFirst());
         try {
-            var tree = Json.mapper().readTree(file);
+            var tree = Json.mapper().readTree(file.files().readAll(FILE));
             int version = tree.path("version").asInt(0);
             if (version > VERSION) {
                 throw new FailedException(Phrase.of("backupsettings.newer", version));
@@ -62,6 +62,8 @@ public record SavedSettings(
             return Json.mapper().treeToValue(tree, SavedSettings.class);
         } catch (JacksonException e) {
             throw new FailedException(Phrase.of("backup.file.malformed", FILE));
+        } catch (IOException e) {
+            throw new FailedException(BackupVerifier.unreadable(file.name(), e));
         }
     }
 
@@ -73,15 +75,15 @@ public record SavedSettings(
                 .toList();
     }
 
-    /// Reads an attachment, and returns its path.
+    /// Reads an attachment, and returns it.
     ///
     /// @throws FailedException if it does not match its checksum
-    public static Path verified(StoredBackup backup, BackupAttachment attachment) {
-        BackupVerifier.verify(backup.directory(), attachment, _ -> {})
+    public static StoredFile verified(StoredBackup backup, BackupAttachment attachment) {
+        BackupVerifier.verify(backup.files(), attachment, _ -> {})
                 .ifPresent(damage -> {
                     throw new FailedException(damage);
                 });
-        return backup.directory().resolve(attachment.file());
+        return new StoredFile(backup.files(), attachment.file(), attachment.bytes());
     }
 
     /// Returns whether a server key names the volume in which a member keeps images, exports or

@@ -2,30 +2,32 @@ package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/// One backup in a [BackupFolder]. Its state rests on the checksums of manifest and definitions and
+/// One backup in a [BackupStore]. Its state rests on the checksums of manifest and definitions and
 /// on the sizes of the archives; only [BackupVerifier] reads those.
 ///
 /// @param id the start in UTC, such as `20261229T020000Z`
+/// @param name unique in the store; see [BackupNames]
 /// @param manifest empty if it is missing, damaged or of a newer format
 /// @param problems why the state is `PARTIAL`, `DAMAGED` or `NEWER`
 /// @param resaved the text files that are unchanged but for line ends or a byte order mark
 public record StoredBackup(
         String id,
-        Path directory,
+        BackupStore store,
+        String name,
         State state,
         Optional<BackupManifest> manifest,
         List<Phrase> problems,
@@ -37,11 +39,12 @@ public record StoredBackup(
 
     public StoredBackup(
             String id,
-            Path directory,
+            BackupStore store,
+            String name,
             State state,
             Optional<BackupManifest> manifest,
             List<Phrase> problems) {
-        this(id, directory, state, manifest, problems, List.of());
+        this(id, store, name, state, manifest, problems, List.of());
     }
 
     /// How far a backup can be relied on.
@@ -66,51 +69,60 @@ public record StoredBackup(
         }
     }
 
-    public static StoredBackup read(String id, Path directory) {
+    /// Reads the backup that a store lists under a name.
+    public static StoredBackup read(BackupStore store, String name) {
+        var id = BackupNames.idOf(name);
+        if (id.isEmpty()) {
+            // A copy under another name has only its manifest to tell the ID.
+            var found = read(store, name, BackupNames.ID.format(Instant.EPOCH));
+            return read(store, name, BackupNames.ID.format(found.startedAt()));
+        }
+        return read(store, name, id);
+    }
+
+    private static StoredBackup read(BackupStore store, String name, String id) {
+        BiFunction<State, Phrase, StoredBackup> unusable =
+                (state, problem) ->
+                        new StoredBackup(
+                                id, store, name, state, Optional.empty(), List.of(problem));
+        if (name.equals(id + BackupNames.PARTIAL)) {
+            return unusable.apply(State.PARTIAL, Phrase.of("backup.partial"));
+        }
+        var files = store.files(name);
         try {
-            var tree =
-                    Json.mapper()
-                            .readTree(Files.readAllBytes(directory.resolve(BackupManifest.FILE)));
+            var tree = Json.mapper().readTree(files.readAll(BackupManifest.FILE));
             int version = tree.path("version").asInt(0);
             if (version > BackupManifest.VERSION) {
-                return unusable(id, directory, State.NEWER, Phrase.of("backup.newer", version));
+                return unusable.apply(State.NEWER, Phrase.of("backup.newer", version));
             }
             if (version < 1) {
-                return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
+                return unusable.apply(State.DAMAGED, malformed(BackupManifest.FILE));
             }
             var manifest = Json.mapper().treeToValue(tree, BackupManifest.class);
-            var sums = ChecksumFile.compare(directory, manifest);
-            return sums.changed()
-                    .map(file ->
-                            unusable(
-                                    id,
-                                    directory,
-                                    State.DAMAGED,
-                                    Phrase.of("backup.file.changed", file)))
-                    .orElseGet(() -> withArchives(id, directory, manifest, sums.resaved()));
+            var sums = ChecksumFile.compare(files, manifest);
+            if (sums.changed().isPresent()) {
+                return unusable.apply(
+                        State.DAMAGED, Phrase.of("backup.file.changed", sums.changed().get()));
+            }
+            var problems = problems(files, manifest);
+            var state = problems.isEmpty() ? intactState(manifest) : State.DAMAGED;
+            return new StoredBackup(
+                    id, store, name, state, Optional.of(manifest), problems, sums.resaved());
         } catch (JacksonException e) {
-            return unusable(id, directory, State.DAMAGED, malformed(BackupManifest.FILE));
+            return unusable.apply(State.DAMAGED, malformed(BackupManifest.FILE));
         } catch (IOException e) {
-            return unusable(id, directory, State.DAMAGED, BackupVerifier.unreadable(directory, e));
+            return unusable.apply(State.DAMAGED, BackupVerifier.unreadable(files.location(), e));
         }
     }
 
-    private static StoredBackup withArchives(
-            String id, Path directory, BackupManifest manifest, List<String> resaved) {
+    private static List<Phrase> problems(BackupFiles files, BackupManifest manifest) {
         var problems =
                 BackupVerifier.listed(manifest).stream()
-                        .flatMap(item -> BackupVerifier.checkSize(directory, item).stream())
+                        .flatMap(item -> files.checkSize(item).stream())
                         .toList();
-        if (problems.isEmpty() && DamageMark.isSet(directory)) {
-            problems = List.of(Phrase.of("retention.marked"));
-        }
-        return new StoredBackup(
-                id,
-                directory,
-                problems.isEmpty() ? intactState(manifest) : State.DAMAGED,
-                Optional.of(manifest),
-                problems,
-                resaved);
+        return problems.isEmpty() && files.isMarked()
+                ? List.of(Phrase.of("retention.marked"))
+                : problems;
     }
 
     private static State intactState(BackupManifest manifest) {
@@ -121,10 +133,6 @@ public record StoredBackup(
                         .anyMatch(one -> one.reason() == BackupOmission.Reason.THINNED)
                 ? State.THINNED
                 : State.INCOMPLETE;
-    }
-
-    private static StoredBackup unusable(String id, Path directory, State state, Phrase problem) {
-        return new StoredBackup(id, directory, state, Optional.empty(), List.of(problem));
     }
 
     private static Phrase malformed(String file) {
@@ -159,7 +167,7 @@ public record StoredBackup(
                         Phrase.of("backup.result." + state.id(), id),
                         Phrase.of(
                                 "backup.result.detail",
-                                directory.toString(),
+                                location(),
                                 items().size(),
                                 new Phrase.Bytes(manifest.get().bytes())));
         return Stream.of(
@@ -189,7 +197,7 @@ public record StoredBackup(
 
     public Instant startedAt() {
         return manifest.map(BackupManifest::startedAt)
-                .orElseGet(() -> BackupFolder.ID.parse(id, Instant::from));
+                .orElseGet(() -> BackupNames.ID.parse(id, Instant::from));
     }
 
     /// Returns the archives; none without a manifest.
@@ -197,26 +205,50 @@ public record StoredBackup(
         return manifest.map(BackupManifest::items).orElse(List.of());
     }
 
-    public Path file(BackupItem item) {
-        return directory.resolve(item.file());
+    public BackupFiles files() {
+        return store.files(name);
     }
 
-    /// Keeps retention from deleting in this backup's folder until the result is closed.
-    public BackupFolder.Lock hold() {
-        return ReaderLock.hold(directory);
+    public StoredFile file(BackupItem item) {
+        return new StoredFile(files(), item.file(), item.bytes());
+    }
+
+    /// Returns how messages and lists name this backup; for a folder, its path.
+    public String location() {
+        return files().location();
+    }
+
+    /// Sets or clears the mark of damage, and returns the problem if that fails.
+    public Optional<Phrase> mark(boolean damaged) {
+        try {
+            files().mark(damaged);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    Phrase.of("retention.unmarked", location(), ArchiveTransfer.reason(e)));
+        } catch (StoreException e) {
+            return Optional.of(Phrase.of("retention.unmarked", location(), e.words()));
+        }
+    }
+
+    /// Keeps retention from deleting in this backup's store until the result is closed.
+    public BackupStore.Lock hold() {
+        return store.hold();
     }
 
     /// Reads the definitions.
     ///
     /// @throws FailedException if they cannot be read
     public BackupDefinitions definitions() {
-        var file = directory.resolve(BackupDefinitions.FILE);
+
         try {
-            return Json.mapper().readValue(Files.readAllBytes(file), BackupDefinitions.class);
+            return Json.mapper()
+                    .readValue(files().readAll(BackupDefinitions.FILE), BackupDefinitions.class);
         } catch (JacksonException e) {
             throw new FailedException(malformed(BackupDefinitions.FILE));
         } catch (IOException e) {
-            throw new FailedException(BackupVerifier.unreadable(file, e));
+            throw new FailedException(
+                    BackupVerifier.unreadable(location() + "/" + BackupDefinitions.FILE, e));
         }
     }
 }

@@ -1,4 +1,4 @@
-/// Backups in a local folder: their format, and listing and verifying them.
+/// The format of backups, the interface of their stores, and the store in a local folder.
 @NullMarked
 package dev.pileus.model.internal.backup.store;
 

@@ -116,7 +116,7 @@ class BackupJournalTest {
                         plain.items().getFirst(),
                         plain.items().getLast().read(Capture.of(Capture.Method.RUNNING), 0));
         BackupFolder.describe(
-                backup.directory(),
+                Path.of(backup.location()),
                 new BackupManifest(
                         1,
                         plain.startedAt(),
@@ -127,7 +127,7 @@ class BackupJournalTest {
                         List.of()),
                 backup.definitions());
 
-        record(BackupFolder.readOne(backup.directory()), true);
+        record(BackupFolder.readOne(Path.of(backup.location())), true);
         assertThat(findings()).containsExactly("running");
         assertThat(journal.status().inventory().readWhileRunning())
                 .map(DataIdentity::name)
@@ -219,21 +219,23 @@ class BackupJournalTest {
     @Test
     void refusesAFolderThatHasLostItsBackupsUntilToldToStartAfresh(@TempDir Path away)
             throws IOException {
-        var older = record(write(folder, 3, "web"), false).directory();
-        var newer = record(write(folder, 2, "web"), true).directory();
+        var older = Path.of(record(write(folder, 3, "web"), false).location());
+        var newer = Path.of(record(write(folder, 2, "web"), true).location());
         Files.move(newer, away.resolve("newer"));
-        assertThat(journal.hasLostBackups(folder)).as("one is deleted").isFalse();
+        assertThat(journal.hasLostBackups(new BackupFolder(folder))).as("one is deleted").isFalse();
         Files.move(older, away.resolve("older"));
         write(folder, 9, "web");
         assertThatThrownBy(() -> journal.save(nightly(folder), NOW))
                 .hasMessageContaining("folder.lost");
-        var foreign = write(folder, 1, "web").directory();
-        assertThat(journal.hasLostBackups(folder)).as("another computer has pruned").isFalse();
+        var foreign = Path.of(write(folder, 1, "web").location());
+        assertThat(journal.hasLostBackups(new BackupFolder(folder)))
+                .as("another computer has pruned")
+                .isFalse();
         Files.move(foreign, away.resolve("foreign"));
 
-        journal.startAfresh(folder);
+        journal.startAfresh(new BackupFolder(folder));
 
-        assertThat(journal.hasLostBackups(folder)).isFalse();
+        assertThat(journal.hasLostBackups(new BackupFolder(folder))).isFalse();
     }
 
     @Test
@@ -305,7 +307,7 @@ class BackupJournalTest {
         assertThat(BackupVerifier.verify(newest, _ -> {})).isEmpty();
         assertThat(findings()).isEmpty();
 
-        Files.delete(newest.file(newest.items().getFirst()));
+        Files.delete(Path.of(newest.file(newest.items().getFirst()).name()));
         assertThat(findings()).containsExactly("old");
     }
 
@@ -325,7 +327,7 @@ class BackupJournalTest {
     void reportsAndKeepsAFileThatItCannotRead(String text) throws IOException {
         var file = Files.writeString(journal.file().directory().resolve("journal.json"), text);
 
-        try (var recorder = journal.begin(folder, BackupScope.EVERYTHING, NOW)) {
+        try (var recorder = journal.begin(new BackupFolder(folder), BackupScope.EVERYTHING, NOW)) {
             assertThat(recorder.fault()).isPresent();
         }
         assertThat(open("new", "m1", "m2", "m3").status().fault()).isPresent();
@@ -366,7 +368,7 @@ class BackupJournalTest {
                 scheduled
                         ? journal.begin(journal.requireSetup(), backup.startedAt())
                         : journal.begin(
-                                folder,
+                                new BackupFolder(folder),
                                 backup.manifest().orElseThrow().scope(),
                                 backup.startedAt())) {
             recorder.wrote(backup);

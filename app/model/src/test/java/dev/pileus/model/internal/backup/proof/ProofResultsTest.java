@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
 import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.text.Language;
@@ -78,7 +79,7 @@ class ProofResultsTest {
     }
 
     private ProofResults results() {
-        return ProofResults.of(configuration, folder);
+        return ProofResults.of(configuration, new BackupFolder(folder));
     }
 
     private void add(int day, Verdict verdict) {

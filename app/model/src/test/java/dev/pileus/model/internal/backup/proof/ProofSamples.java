@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
@@ -68,7 +69,8 @@ final class ProofSamples {
                         1, time, time, source, BackupScope.EVERYTHING, List.of(items), omissions);
         return new StoredBackup(
                 "ID",
-                Path.of("unused"),
+                new BackupFolder(Path.of("unused")),
+                "ID",
                 StoredBackup.State.COMPLETE,
                 Optional.of(manifest),
                 List.of());

@@ -7,6 +7,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.base.internal.tar.TarReader;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -118,7 +119,7 @@ class ArchiveRewriteTest {
                         ConfigRewrite.NONE.withNetworks(Map.of(network, "new")),
                         Set.of(),
                         Instant.EPOCH)
-                .writer(archive, _ -> {})
+                .writer(new ArchiveSource.Local(archive), _ -> {})
                 .writeTo(upload);
         return upload.toByteArray();
     }

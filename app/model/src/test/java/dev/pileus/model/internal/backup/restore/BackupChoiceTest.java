@@ -188,6 +188,7 @@ class BackupChoiceTest {
         assertThat(
                         BackupChoice.of(
                                         BackupLocation.of(folder.resolve("from tape")),
+                                        folder,
                                         RestoreSelection.EVERYTHING,
                                         InstantSource.system())
                                 .backup()
@@ -199,6 +200,7 @@ class BackupChoiceTest {
     private BackupChoice choose(String id, String cluster) {
         return BackupChoice.of(
                 new BackupLocation(folder, id, cluster),
+                folder,
                 selection,
                 InstantSource.fixed(Instant.parse("2026-02-01T00:00:00Z")));
     }

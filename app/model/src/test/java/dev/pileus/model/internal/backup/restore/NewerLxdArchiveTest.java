@@ -7,6 +7,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.base.internal.tar.TarEditor;
 import dev.pileus.base.internal.tar.TarReader;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -134,7 +135,7 @@ class NewerLxdArchiveTest {
         Subprocess.start(tar.directory(directory.toFile())).await();
         var upload = new ByteArrayOutputStream();
         new ArchiveRewrite(ConfigRewrite.NONE.withKeys(keys), Set.of(), Instant.EPOCH)
-                .writer(directory.resolve("web.tar.gz"), _ -> {})
+                .writer(new ArchiveSource.Local(directory.resolve("web.tar.gz")), _ -> {})
                 .writeTo(upload);
         return upload.toByteArray();
     }

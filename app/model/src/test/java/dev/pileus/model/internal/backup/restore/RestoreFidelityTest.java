@@ -40,7 +40,10 @@ class RestoreFidelityTest {
         var plan =
                 backup.plan(
                         BackupChoice.of(
-                                BackupLocation.of(folder), selection, InstantSource.system()),
+                                BackupLocation.of(folder),
+                                folder,
+                                selection,
+                                InstantSource.system()),
                         image(),
                         selection,
                         RestoreMapping.NONE);

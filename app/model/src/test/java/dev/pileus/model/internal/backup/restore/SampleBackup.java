@@ -160,7 +160,8 @@ public final class SampleBackup {
         var backup =
                 new StoredBackup(
                         "ID",
-                        Path.of("unused"),
+                        new BackupFolder(Path.of("unused")),
+                        "ID",
                         StoredBackup.State.COMPLETE,
                         Optional.of(manifest()),
                         List.of());

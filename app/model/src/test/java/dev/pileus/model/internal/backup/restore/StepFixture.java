@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.internal.backup.store.BackupAttachment;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.store.ClusterImage;
@@ -37,7 +38,8 @@ final class StepFixture {
                         files);
         return new StoredBackup(
                 "ID",
-                Path.of("unused"),
+                new BackupFolder(Path.of("unused")),
+                "ID",
                 StoredBackup.State.COMPLETE,
                 Optional.of(manifest),
                 List.of());

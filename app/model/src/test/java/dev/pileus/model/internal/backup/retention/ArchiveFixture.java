@@ -9,6 +9,7 @@ import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -98,7 +99,8 @@ public final class ArchiveFixture {
         boolean complete = manifest.isComplete();
         return new StoredBackup(
                 id,
-                folder.resolve(complete ? id : id + "-incomplete"),
+                new BackupFolder(folder),
+                BackupNames.published(id, manifest),
                 complete ? StoredBackup.State.COMPLETE : StoredBackup.State.INCOMPLETE,
                 Optional.of(manifest),
                 List.of());
@@ -110,12 +112,12 @@ public final class ArchiveFixture {
     }
 
     public static StoredBackup write(StoredBackup backup) throws IOException {
-        Files.createDirectories(backup.directory().resolve("instances/default"));
+        Files.createDirectories(Path.of(backup.location()).resolve("instances/default"));
         for (var item : backup.items()) {
-            Files.writeString(backup.file(item), CONTENT);
+            Files.writeString(Path.of(backup.file(item).name()), CONTENT);
         }
         BackupFolder.describe(
-                backup.directory(),
+                Path.of(backup.location()),
                 backup.manifest().orElseThrow(),
                 new BackupDefinitions(
                         List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
@@ -124,7 +126,7 @@ public final class ArchiveFixture {
 
     /// Changes one byte of the first archive, or changes it back.
     public static void flip(StoredBackup backup) throws IOException {
-        var file = backup.file(backup.items().getFirst());
+        var file = Path.of(backup.file(backup.items().getFirst()).name());
         var bytes = Files.readAllBytes(file);
         bytes[0] ^= 1;
         Files.write(file, bytes);

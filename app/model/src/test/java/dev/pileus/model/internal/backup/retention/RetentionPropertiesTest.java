@@ -218,7 +218,8 @@ class RetentionPropertiesTest {
                         List.of());
         return new StoredBackup(
                 whole.id(),
-                whole.directory(),
+                whole.store(),
+                whole.name(),
                 StoredBackup.State.THINNED,
                 Optional.of(manifest),
                 List.of());

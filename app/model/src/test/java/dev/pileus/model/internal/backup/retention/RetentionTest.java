@@ -4,6 +4,7 @@ import static dev.pileus.model.internal.backup.retention.ArchiveFixture.ENGLISH;
 import static dev.pileus.model.internal.backup.retention.ArchiveFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.backup.store.BackupDeletion;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
@@ -93,7 +94,7 @@ class RetentionTest {
                 .map(one -> ENGLISH.text(one.why()))
                 .containsExactly(
                         "not counted: dated in the future", "last", "", "last copy of default/web");
-        assertThat(superseded.directory()).exists();
+        assertThat(Path.of(superseded.location())).exists();
         assertThat(prune()).contains("Deleted 1 backup, and kept 3.", "1 backup is kept only for");
         assertThat(folder).isDirectoryNotContaining("glob:**/" + superseded.id() + "*");
     }
@@ -105,7 +106,7 @@ class RetentionTest {
         write(folder, 3, "web");
 
         assertThat(prune()).contains("is damaged", "Deleted 1 backup");
-        assertThat(good.directory()).exists();
+        assertThat(Path.of(good.location())).exists();
         assertThat(new BackupFolder(folder).read("latest").state())
                 .isEqualTo(StoredBackup.State.DAMAGED);
     }
@@ -113,15 +114,18 @@ class RetentionTest {
     @Test
     void leavesWhatItDidNotWrite(@TempDir Path elsewhere) throws IOException {
         write(folder, 1, "web");
-        var old = write(folder, 2, "web").directory();
+        var old = Path.of(write(folder, 2, "web").location());
         var outside = write(elsewhere, 3, "web");
         Files.writeString(old.resolve("instances/notes.txt"), "mine");
         Files.createSymbolicLink(old.resolve("link"), elsewhere);
-        Files.createSymbolicLink(folder.resolve(outside.id()), outside.directory());
-        Files.createSymbolicLink(folder.resolve(outside.id() + ".deleted"), outside.directory());
+        Files.createSymbolicLink(folder.resolve(outside.id()), Path.of(outside.location()));
+        Files.createSymbolicLink(
+                folder.resolve(outside.id() + ".deleted"), Path.of(outside.location()));
         Files.writeString(
-                write(folder, 4, "web").directory().resolve("manifest.json"), "{\"version\":2}");
-        Files.writeString(write(folder, 5, "web").directory().resolve("manifest.json"), "{");
+                Path.of(write(folder, 4, "web").location()).resolve("manifest.json"),
+                "{\"version\":2}");
+        Files.writeString(
+                Path.of(write(folder, 5, "web").location()).resolve("manifest.json"), "{");
 
         assertThat(prune()).contains("Deleted 1 backup, and kept 3.", "did not write");
         var left = Path.of(old + ".deleted");
@@ -135,8 +139,8 @@ class RetentionTest {
     @Test
     void finishesADeletionThatWasKilled() throws IOException {
         var old = write(folder, 2, "web", "db");
-        BackupDeletion.retire(old);
-        Files.delete(Path.of(old.directory() + ".deleted", "instances/default/web.tar.gz"));
+        BackupDeletion.retire(Path.of(old.location()));
+        Files.delete(Path.of(old.location() + ".deleted", "instances/default/web.tar.gz"));
 
         assertThat(new BackupFolder(folder).list()).isEmpty();
         prune();

@@ -5,6 +5,7 @@ import static dev.pileus.model.internal.backup.retention.ArchiveFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.model.internal.backup.store.BackupDeletion;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
@@ -35,7 +36,7 @@ class ThinningTest {
         assertThat(prune()).contains("Deleted 1 backup, and kept 2.", "Thinned 1 backup");
 
         var thinned = new BackupFolder(folder).read(old.id());
-        assertThat(thinned.directory()).hasFileName(old.id() + "-thinned");
+        assertThat(Path.of(thinned.location())).hasFileName(old.id() + "-thinned");
         assertThat(thinned.state()).isEqualTo(StoredBackup.State.THINNED);
         assertThat(thinned.items())
                 .containsExactly(ArchiveFixture.item("app"), ArchiveFixture.item("vol"));
@@ -75,17 +76,21 @@ class ThinningTest {
     void theNextRunFinishesWhatAKillHasLeft(String step) throws IOException {
         write(folder, 1, "web");
         var old = write(folder, 2, "web", "gone");
-        var draft = ThinnedDraft.write(old, Set.of(ArchiveFixture.item("gone").file()));
+        var draft =
+                ThinnedDraft.write(
+                        new BackupFolder(folder),
+                        old.name(),
+                        Set.of(ArchiveFixture.item("gone").file()));
         if (step.equals("writing")) {
             Files.writeString(draft.directory().resolve(BackupManifest.FILE), "{");
         } else if (!step.equals("written")) {
             draft.publish();
         }
         if (step.equals("retired") || step.equals("deleting")) {
-            BackupDeletion.retire(old);
+            BackupDeletion.retire(Path.of(old.location()));
         }
         if (step.equals("deleting")) {
-            Files.delete(Path.of(old.directory() + ".deleted", ArchiveFixture.item("gone").file()));
+            Files.delete(Path.of(old.location() + ".deleted", ArchiveFixture.item("gone").file()));
         }
         assertThat(new BackupFolder(folder).list())
                 .allMatch(one -> BackupVerifier.verify(one, _ -> {}).isEmpty());
@@ -145,10 +150,10 @@ class ThinningTest {
         Files.createDirectories(DurableFiles.directory(taken));
         Files.writeString(taken, "in the way");
 
-        ThinnedDraft.write(old, Set.of(gone.file()));
+        ThinnedDraft.write(new BackupFolder(folder), old.name(), Set.of(gone.file()));
 
-        assertThat(taken).hasSameBinaryContentAs(old.file(gone));
-        assertThat(Files.isSameFile(taken, old.file(gone))).isFalse();
+        assertThat(taken).hasSameBinaryContentAs(Path.of(old.file(gone).name()));
+        assertThat(Files.isSameFile(taken, Path.of(old.file(gone).name()))).isFalse();
     }
 
     private List<String> contents() {

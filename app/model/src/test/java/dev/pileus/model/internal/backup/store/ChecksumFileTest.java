@@ -24,7 +24,7 @@ class ChecksumFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"manifest.json", "definitions.json", "SHA256SUMS"})
     void aFileThatWindowsHasSavedAgainIsNamedAndStaysUsable(String name) throws IOException {
-        var file = write(folder, 1, "web").directory().resolve(name);
+        var file = Path.of(write(folder, 1, "web").location()).resolve(name);
         var text = Files.readString(file).replace("\r", "");
         var crlf = text.replace("\n", "\r\n");
 
@@ -47,7 +47,7 @@ class ChecksumFileTest {
     @ParameterizedTest
     @CsvSource({"manifest.json,incus", "definitions.json,pools", "SHA256SUMS,web"})
     void anyOtherChangeIsStillDamage(String name, String word) throws IOException {
-        var file = write(folder, 1, "web").directory().resolve(name);
+        var file = Path.of(write(folder, 1, "web").location()).resolve(name);
 
         Files.writeString(
                 file, Files.readString(file).replace("\n", "\r\n").replace(word, "other"));
@@ -60,10 +60,15 @@ class ChecksumFileTest {
     @Test
     void aBackupFromWindowsSurvivesTheLossOfItsCarriageReturns() throws IOException {
         var backup = write(folder, 1, "web");
-        var file = backup.directory().resolve(BackupManifest.FILE);
+        var file = Path.of(backup.location()).resolve(BackupManifest.FILE);
         var text = Files.readString(file).replace("\r", "");
         Files.writeString(file, text.strip().replace("\n", "\r\n") + "\n");
-        ChecksumFile.write(backup.directory(), backup.manifest().orElseThrow());
+        Files.write(
+                file.resolveSibling(ChecksumFile.NAME),
+                ChecksumFile.of(
+                        backup.requireManifest(),
+                        Files.readAllBytes(file),
+                        backup.files().readAll(BackupDefinitions.FILE)));
         assertThat(read().resaved()).isEmpty();
 
         Files.writeString(file, text);
@@ -75,11 +80,11 @@ class ChecksumFileTest {
     void verifiesAttachmentsAndThinningDropsThem() throws IOException {
         var backup = write(folder, 1, "web", "db");
         var plain = backup.manifest().orElseThrow();
-        var image = Files.writeString(backup.directory().resolve("image.tar"), "image");
+        var image = Files.writeString(Path.of(backup.location()).resolve("image.tar"), "image");
         var attached =
                 List.of(new BackupAttachment("image.tar", 5, Sha256.hex("image".getBytes(UTF_8))));
         BackupFolder.describe(
-                backup.directory(),
+                Path.of(backup.location()),
                 new BackupManifest(
                         1,
                         plain.startedAt(),
@@ -90,7 +95,11 @@ class ChecksumFileTest {
                         List.of(),
                         attached),
                 backup.definitions());
-        var draft = ThinnedDraft.write(backup, Set.of(backup.items().getFirst().file()));
+        var draft =
+                ThinnedDraft.write(
+                        new BackupFolder(folder),
+                        backup.name(),
+                        Set.of(backup.items().getFirst().file()));
         assertThat(BackupFolder.readOne(draft.directory()).state())
                 .isEqualTo(StoredBackup.State.THINNED);
 

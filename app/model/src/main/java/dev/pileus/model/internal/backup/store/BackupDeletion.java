@@ -1,9 +1,7 @@
-package dev.pileus.model.internal.backup.retention;
+package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.StoredBackup;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -18,16 +16,16 @@ import tools.jackson.core.JacksonException;
 
 /// Deletes a backup in two steps, so that a kill leaves nothing that looks whole: renames its
 /// folder, then deletes the files that its manifest lists, the manifest last.
-final class BackupDeletion {
+public final class BackupDeletion {
     private static final String SUFFIX = ".deleted";
     private static final Pattern RETIRED =
             Pattern.compile("\\d{8}T\\d{6}Z(-incomplete|-thinned(-\\d+)?)?\\.deleted");
 
     private BackupDeletion() {}
 
-    static void retire(StoredBackup backup) throws IOException {
-        var retired = Path.of(backup.directory() + SUFFIX);
-        DurableFiles.rename(backup.directory(), retired);
+    public static void retire(Path backup) throws IOException {
+        var retired = Path.of(backup + SUFFIX);
+        DurableFiles.rename(backup, retired);
         DurableFiles.syncName(retired);
     }
 

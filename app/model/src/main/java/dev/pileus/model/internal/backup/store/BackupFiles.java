@@ -1,0 +1,36 @@
+package dev.pileus.model.internal.backup.store;
+
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/// The files of one backup in a [BackupStore], by their relative paths. [StoredBackup#read] tells
+/// the backup's state from them, alike for all stores.
+///
+/// In reading, an [IOException] means that the data is damaged or missing, and can get the backup
+/// marked. Every other fault is a [StoreException].
+public interface BackupFiles {
+    /// Returns how messages and lists name the backup.
+    String location();
+
+    /// Opens an archive, an attachment, or one of the files of [BackupManifest#describe]. The
+    /// stream throws if it cannot deliver the whole file, and may be closed before its end.
+    InputStream open(String file) throws IOException;
+
+    default byte[] readAll(String file) throws IOException {
+        try (var input = open(file)) {
+            return input.readAllBytes();
+        }
+    }
+
+    /// Returns the damage if a file is missing or lacks its recorded size. Does not read it.
+    Optional<Phrase> checkSize(BackupAttachment file);
+
+    /// Returns whether the backup carries the mark by which lists, retention and Health know of a
+    /// failed verification without reading the archives.
+    boolean isMarked();
+
+    /// Sets or clears that mark. Does nothing if the backup is gone.
+    void mark(boolean damaged) throws IOException;
+}
