@@ -1,0 +1,39 @@
+package dev.pileus.model.internal.backup.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupFolderTest extends BackupStoreContract {
+    @TempDir Path folder;
+
+    @Override
+    protected BackupStore store() {
+        return new BackupFolder(folder.resolve("backups"));
+    }
+
+    @Override
+    protected void addForeignContent() throws IOException {
+        Files.createDirectory(foreign().resolveSibling(""));
+        Files.writeString(foreign(), "foreign");
+    }
+
+    @Override
+    protected void assertForeignContentIsWhole() {
+        assertThat(foreign()).hasContent("foreign");
+    }
+
+    @Override
+    protected void corrupt(StoredFile file) throws IOException {
+        var bytes = Files.readAllBytes(Path.of(file.name()));
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(Path.of(file.name()), bytes);
+    }
+
+    private Path foreign() {
+        return folder.resolve("backups/20270101T000000Z-own/manifest.json");
+    }
+}
