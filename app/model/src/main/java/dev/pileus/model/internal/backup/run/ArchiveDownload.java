@@ -14,18 +14,22 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -69,11 +73,24 @@ record ArchiveDownload(
             boolean marked,
             LongConsumer progress) {
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
+        var algorithms =
+                new ArrayDeque<>(unpacks(one) ? Unpacking.fastAlgorithms() : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = snapshots(one);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
+            var algorithm =
+                    rewrites || unpacks(one)
+                            ? algorithms.element()
+                            : one.format(settings).algorithm();
             try {
-                return new Attempt(this, one, snapshot, lost, rewrites, before, progress).run();
+                return new Attempt(this, one, snapshot, lost, rewrites, algorithm, before, progress)
+                        .run();
+            } catch (ClientException failed) {
+                if (!failed.isRefusal(HttpURLConnection.HTTP_BAD_REQUEST)
+                        || !fallBack(algorithms)) {
+                    throw failed;
+                }
+                LOG.debug("Exporting {} again, without {}", one.label(), algorithm);
             } catch (BrokenExport broken) {
                 // Without the search for attributes, a last attempt needs no live file.
                 if (++failures >= ATTEMPTS && !lost.abandon()) {
@@ -82,10 +99,20 @@ record ArchiveDownload(
                 LOG.info("Exporting {} again: {}", one.label(), broken.reason);
                 // A rewritten archive is not affected by further snapshots.
                 rewrites |= broken.byNewSnapshot;
+                // Older servers notice a missing compressor only during the export.
+                fallBack(algorithms);
             } catch (AttributesFound _) {
                 LOG.debug("Exporting {} again, with the attributes of its live files", one.label());
             }
         }
+    }
+
+    private boolean unpacks(BackupCandidate one) {
+        return one.isUnpackedFor(staged.store());
+    }
+
+    private static boolean fallBack(Queue<String> algorithms) {
+        return algorithms.size() > 1 && algorithms.poll() != null;
     }
 
     /// Returns whether a server had no room for an archive.
@@ -174,6 +201,7 @@ record ArchiveDownload(
 
     /// One request for an archive.
     ///
+    /// @param algorithm the compression to ask the server for
     /// @param before the snapshots at its start
     private record Attempt(
             ArchiveDownload owner,
@@ -181,16 +209,17 @@ record ArchiveDownload(
             String snapshot,
             LostAttributes lost,
             boolean rewrites,
+            String algorithm,
             List<String> before,
             LongConsumer progress) {
 
         BackupItem run() {
             var staged = owner.staged;
-            var sent = sent();
+
             DownloadReader<BackupItem> reader = this::save;
             try {
-                if (owner.survey.streams(sent)) {
-                    var item = owner.api.backups().stream(one.source(), sent.algorithm(), reader);
+                if (streams()) {
+                    var item = owner.api.backups().stream(one.source(), algorithm, reader);
                     if (!snapshot.isEmpty()) {
                         // Lets the server finish before the snapshot is deleted.
                         owner.serverError(one);
@@ -199,9 +228,7 @@ record ArchiveDownload(
                 }
                 var name = staged.add(one.source());
                 try {
-                    return owner.api
-                            .backups()
-                            .storeAndRead(one.source(), name, sent.algorithm(), reader);
+                    return owner.api.backups().storeAndRead(one.source(), name, algorithm, reader);
                 } finally {
                     staged.clear(name);
                 }
@@ -212,10 +239,10 @@ record ArchiveDownload(
                     case Failure.ConnectionLost _ -> brokenOff(ErrorTexts.of(failed));
                     default -> failed;
                 };
-            } catch (SnapshotRewrite.UnreadableIndex unreadable) {
+            } catch (SnapshotRewrite.UnreadableIndex | StoreException abandoned) {
                 // Lets the server give up before the snapshot is deleted.
                 owner.serverError(one);
-                throw unreadable;
+                throw abandoned;
             } catch (IOException e) {
                 throw staged.store().unwritable(e);
             } catch (UncheckedIOException e) {
@@ -223,9 +250,11 @@ record ArchiveDownload(
             }
         }
 
-        /// Returns the format to ask the server for.
-        private ArchiveFormat sent() {
-            return rewrites ? ArchiveFormat.GZIP : one.format(owner.settings);
+        private boolean streams() {
+            return owner.survey.streams(
+                    rewrites || owner.unpacks(one)
+                            ? ArchiveFormat.GZIP
+                            : one.format(owner.settings));
         }
 
         private BrokenExport brokenOff(Phrase otherwise) {
@@ -236,7 +265,7 @@ record ArchiveDownload(
 
         private BackupItem save(InputStream content, long length) throws IOException {
             long free = owner.staged.store().free().orElse(Long.MAX_VALUE);
-            if (length > free && !rewrites) {
+            if (length > free && !rewrites && !owner.staged.store().deduplicates()) {
                 throw new FailedException(
                         Phrase.of(
                                 "exports.disk.full",
@@ -264,16 +293,19 @@ record ArchiveDownload(
         private long write(InputStream content, ArchiveFormat format, OutputStream file) {
             try {
                 if (!rewrites) {
-                    return ArchiveWriting.copy(content, format, file, progress);
+                    return owner.unpacks(one)
+                            ? ArchiveWriting.unpack(content, algorithm, file, progress)
+                            : ArchiveWriting.copy(content, format, file, progress);
                 }
                 long size =
                         ArchiveWriting.rewrite(
                                 content,
+                                algorithm,
                                 new SnapshotRewrite(snapshot, lost),
                                 format,
                                 file,
                                 progress);
-                if (owner.survey.streams(sent())) {
+                if (streams()) {
                     drain(content);
                 }
                 return size;

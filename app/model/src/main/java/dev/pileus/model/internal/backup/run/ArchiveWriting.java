@@ -1,19 +1,16 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.function.LongConsumer;
-import java.util.zip.GZIPInputStream;
 
 /// Writes a download to a file in one pass. Methods return the unpacked size, or 0 if it is
 /// unknown. They throw an [IOException] for a truncated or malformed download, and an
 /// [UncheckedIOException] if the file cannot be written.
 final class ArchiveWriting {
-    private static final int BUFFER = 1 << 16;
 
     private ArchiveWriting() {}
 
@@ -26,20 +23,41 @@ final class ArchiveWriting {
         return format.readToEnd(new CopyingStream(download, new Sink(file), progress));
     }
 
-    /// Stores a gzip export after a rewrite, which may leave the download's end unread.
+    /// Stores the tarball that is in a download.
+    ///
+    /// @param progress receives the bytes stored so far
+    static long unpack(
+            InputStream download, String algorithm, OutputStream file, LongConsumer progress)
+            throws IOException {
+        return Unpacking.read(
+                counted(download, _ -> {}),
+                algorithm,
+                plain -> copy(plain, ArchiveFormat.NONE, file, progress));
+    }
+
+    /// Stores an export after a rewrite, which may leave the download's end unread.
     static long rewrite(
             InputStream download,
+            String algorithm,
             SnapshotRewrite rewrite,
             ArchiveFormat format,
             OutputStream file,
             LongConsumer progress)
             throws IOException {
-        var counted = new CopyingStream(download, OutputStream.nullOutputStream(), progress);
-        try (var plain = new BufferedInputStream(new GZIPInputStream(counted, BUFFER), BUFFER);
-                var sink = Sink.compressing(file, format)) {
-            rewrite.copy(plain, sink);
-            return sink.count;
-        }
+        return Unpacking.read(
+                counted(download, progress),
+                algorithm,
+                plain -> {
+                    try (var sink = Sink.compressing(file, format)) {
+                        rewrite.copy(plain, sink);
+                        return sink.count;
+                    }
+                });
+    }
+
+    /// Returns a view of a download, which closing it leaves open.
+    private static InputStream counted(InputStream download, LongConsumer progress) {
+        return new CopyingStream(download, OutputStream.nullOutputStream(), progress);
     }
 
     /// Counts what is written, and makes a failure unchecked.

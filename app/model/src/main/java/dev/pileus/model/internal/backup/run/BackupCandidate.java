@@ -7,6 +7,7 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupItem.Kind;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -78,6 +79,11 @@ record BackupCandidate(
 
     ArchiveFormat format(BackupSettings settings) {
         return isIso() ? ArchiveFormat.ISO : settings.format();
+    }
+
+    /// Returns whether the archive travels compressed, and is stored as a plain tarball.
+    boolean isUnpackedFor(BackupStore store) {
+        return store.deduplicates() && !isIso();
     }
 
     ExportSource source() {

@@ -15,6 +15,7 @@ import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -73,9 +74,10 @@ public final class BackupPlan {
     /// @throws ClientException if the server, its members or its projects cannot be read
     public static BackupPlan prepare(
             ClusterConnection connection,
-            BackupSettings settings,
+            BackupSettings wanted,
             BackupListing stored,
             InstantSource time) {
+        var settings = wanted.in(stored.store());
         var api = connection.api().within(PATIENT);
         var survey = BackupSurvey.read(api, settings.scope());
         var layout = Layout.read(api, survey, settings, stored);
@@ -246,6 +248,9 @@ public final class BackupPlan {
             remarks.addAll(complete(backup, completion));
             boolean done = remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
             return new Outcome(done, remarks, queue.states(), Optional.empty());
+        } catch (StoreException failed) {
+            staged.clearAll();
+            throw failed;
         }
     }
 

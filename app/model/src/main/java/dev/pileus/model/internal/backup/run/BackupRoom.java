@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param sizes in bytes, by label; all images count as one
 /// @param required the bytes without which the folder is refused
+/// @param deduplicated whether the store takes only what has changed, which is unknown
 /// @param staged by member, the labels of the archives that it stores before their download
 /// @param doubled the labels of those that it stores with a temporary snapshot
 /// @param previous by label, the newest archive in the folder
@@ -38,6 +39,7 @@ record BackupRoom(
         int unsized,
         long required,
         OptionalLong folderFree,
+        boolean deduplicated,
         Map<String, List<String>> staged,
         Set<String> doubled,
         Map<String, BackupItem> previous,
@@ -51,6 +53,7 @@ record BackupRoom(
             BackupSettings settings,
             BackupListing stored) {
         var previous = previous(survey, settings, stored);
+        boolean deduplicated = stored.store().deduplicates();
         var sizes = new HashMap<String, Long>();
         previous.forEach((label, item) -> sizes.put(label, item.bytes()));
         // The run first removes the draft of a killed one, which frees an unknown amount.
@@ -72,6 +75,7 @@ record BackupRoom(
                         .filter(one ->
                                 !survey.streams(
                                         capture.takesSnapshot(one)
+                                                        || one.isUnpackedFor(stored.store())
                                                 ? ArchiveFormat.GZIP
                                                 : one.format(settings)))
                         .collect(
@@ -93,6 +97,7 @@ record BackupRoom(
                 unsized,
                 required,
                 stored.store().free(),
+                deduplicated,
                 staged,
                 survey.candidates().stream()
                         .filter(capture::takesSnapshot)
@@ -113,6 +118,8 @@ record BackupRoom(
         stored.stream()
                 .flatMap(one -> one.manifest().stream())
                 .filter(one -> one.cluster().certificate().equals(certificate))
+                // Each manifest of a repository takes long to read.
+                .limit(stored.store().deduplicates() ? 1 : Long.MAX_VALUE)
                 .takeWhile(_ -> items.size() < extensions.size())
                 .flatMap(one -> one.items().stream())
                 .forEach(item -> {
@@ -141,7 +148,7 @@ record BackupRoom(
     /// backups.
     Optional<Remark> obstacle() {
         return folderFree.stream()
-                .filter(free -> required > free)
+                .filter(free -> !deduplicated && required > free)
                 .mapToObj(free ->
                         Remark.danger(
                                 "backup.room.folder.full",
@@ -231,6 +238,12 @@ record BackupRoom(
     }
 
     private Remark inFolder() {
+        if (deduplicated) {
+            return folderFree.isEmpty()
+                    ? Remark.neutral("backup.room.changes")
+                    : Remark.neutral(
+                            "backup.room.changes.free", new Phrase.Bytes(folderFree.getAsLong()));
+        }
         if (folderFree.isEmpty()) {
             return Remark.neutral("backup.room.folder.unknown");
         }

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.run;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,19 @@ public record BackupSettings(
 
     public BackupSettings(Path folder, BackupScope scope, String compression) {
         this(folder, scope, compression, Consistency.DEFAULT);
+    }
+
+    /// Returns these settings as they apply to a store. One that deduplicates gets plain archives.
+    ///
+    /// @throws FailedException if that contradicts a chosen compression
+    BackupSettings in(BackupStore store) {
+        if (!store.deduplicates()) {
+            return this;
+        }
+        if (format().isCompressed() && !compression.equals(COMPRESSIONS.getFirst())) {
+            throw new FailedException(Phrase.of("backup.compression.deduplicated", compression));
+        }
+        return new BackupSettings(folder, scope, "none", consistency);
     }
 
     ArchiveFormat format() {

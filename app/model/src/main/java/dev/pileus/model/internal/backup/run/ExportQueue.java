@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.pause.Interruptions;
 import dev.pileus.model.internal.backup.run.CaptureGroup.Disk;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -52,6 +54,7 @@ final class ExportQueue {
     private final Map<String, BackupItem> items = new ConcurrentHashMap<>();
     private final Map<String, Phrase> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> received = new ConcurrentHashMap<>();
+    private final AtomicReference<StoreException> storeFailure = new AtomicReference<>();
     private volatile boolean cancelled;
 
     ExportQueue(
@@ -70,6 +73,8 @@ final class ExportQueue {
     }
 
     /// Blocks until all exports have ended or the user cancels, and returns those that succeeded.
+    ///
+    /// @throws StoreException as soon as the exports have been broken off because of it
     List<BackupItem> run() {
         failures.putAll(room.refused());
         failures.putAll(capture.refused());
@@ -94,8 +99,11 @@ final class ExportQueue {
                 }
             }
             workers.shutdown();
-            cancelled = !await(workers) || progress.isStopped();
+            cancelled = !await(workers) || isStopped();
             workers.shutdownNow();
+        }
+        if (storeFailure.get() != null) {
+            throw storeFailure.get();
         }
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
         for (var one : candidates) {
@@ -126,7 +134,7 @@ final class ExportQueue {
     /// Reports the progress until the workers have ended; returns false if cancelled before.
     private boolean await(ExecutorService workers) {
         try {
-            while (!progress.isStopped()) {
+            while (!isStopped()) {
                 report();
                 if (workers.awaitTermination(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                     return true;
@@ -139,16 +147,16 @@ final class ExportQueue {
     }
 
     private void work(Queue<CaptureGroup> queue) {
-        for (var group = queue.poll(); group != null && !cancelled; group = queue.poll()) {
+        for (var group = queue.poll(); group != null && !isStopped(); group = queue.poll()) {
             group.disks()
                     .forEach(one ->
                             progress.tell(
                                     one.label(),
                                     new State(Phrase.of("plan.stage.running"), Tone.OK)));
             try (var session = new CaptureSession(group, download)) {
-                session.begin(interruptions, () -> cancelled || progress.isStopped());
+                session.begin(interruptions, this::isStopped);
                 group.disks().stream()
-                        .takeWhile(_ -> !cancelled)
+                        .takeWhile(_ -> !isStopped())
                         .forEach(one -> export(session, one, queue));
             } catch (RuntimeException failure) {
                 group.disks().forEach(one -> fail(one.candidate(), failure, queue));
@@ -166,7 +174,10 @@ final class ExportQueue {
     }
 
     private void fail(BackupCandidate one, RuntimeException failure, Queue<CaptureGroup> queue) {
-        if (cancelled || progress.isStopped() || items.containsKey(one.label())) {
+        if (failure instanceof StoreException fatal && !isStopped()) {
+            storeFailure.compareAndSet(null, fatal);
+        }
+        if (isStopped() || items.containsKey(one.label())) {
             return;
         }
         LOG.warn("Cannot export {}", one.label(), failure);
@@ -178,6 +189,10 @@ final class ExportQueue {
             reads.omit(Reason.UNREACHABLE, download.survey().exporter(one), "");
         }
         progress.tell(one.label(), finalState(one));
+    }
+
+    private boolean isStopped() {
+        return cancelled || progress.isStopped() || storeFailure.get() != null;
     }
 
     private String exporter(CaptureGroup group) {

@@ -49,6 +49,9 @@ final class SnapshotRewrite {
     private final String moment;
     private final LostAttributes lost;
 
+    /// Whether the export has been read to its last entry.
+    private boolean isRead;
+
     /// The folders in which the snapshot has been found.
     private final Set<String> found = new HashSet<>();
 
@@ -93,6 +96,10 @@ final class SnapshotRewrite {
             throw new UnreadableIndex();
         }
         tar.finish();
+        if (isRead) {
+            // Reaches the checksum of the compression.
+            export.transferTo(OutputStream.nullOutputStream());
+        }
     }
 
     private void copyFiles(TarRewriter tar, int disks) throws IOException {
@@ -118,6 +125,7 @@ final class SnapshotRewrite {
         if (!whole) {
             throw lacks(moment);
         }
+        isRead = true;
     }
 
     private void copyFromSnapshot(TarRewriter tar, TarEntry entry, Matcher path)

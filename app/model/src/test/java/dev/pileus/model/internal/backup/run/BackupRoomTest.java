@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -33,6 +34,7 @@ class BackupRoomTest {
                         0,
                         0,
                         OptionalLong.empty(),
+                        false,
                         Map.of("m1", List.of("a", "b", "c")),
                         SIZES.keySet(),
                         Map.of(),
@@ -47,6 +49,25 @@ class BackupRoomTest {
         assertThat(room(SIZES, 60, Map.of()).obstacle()).isEmpty();
         assertThat(room(SIZES, 61, Map.of()).obstacle()).isPresent();
         assertThat(verdicts(Map.of("a", 61L), Map.of())).startsWith("backup.room.folder.short");
+    }
+
+    @Test
+    void doesNotJudgeARepositoryByFullSizes() {
+        var room =
+                new BackupRoom(
+                        SIZES,
+                        0,
+                        60,
+                        OptionalLong.of(1),
+                        true,
+                        Map.of(),
+                        Set.of(),
+                        Map.of(),
+                        Map.of());
+
+        assertThat(room.obstacle()).isEmpty();
+        assertThat(room.remarks())
+                .contains(Remark.neutral("backup.room.changes.free", new Phrase.Bytes(1)));
     }
 
     @Test
@@ -70,6 +91,7 @@ class BackupRoomTest {
                 3 - sizes.size(),
                 required,
                 OptionalLong.of(60),
+                false,
                 Map.of("m1", List.of("a", "b", "c")),
                 Set.of(),
                 Map.of(),

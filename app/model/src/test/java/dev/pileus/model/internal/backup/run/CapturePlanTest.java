@@ -201,6 +201,7 @@ class CapturePlanTest {
                             0,
                             0,
                             OptionalLong.empty(),
+                            false,
                             Map.of(),
                             Set.of(),
                             Map.of(),
