@@ -59,8 +59,8 @@ public record TarFingerprint(
         }
     }
 
-    private static TarFingerprint of(
-            TarEntry entry, TarHeader header, PaxRecords records, String hash) throws IOException {
+    static TarFingerprint of(TarEntry entry, TarHeader header, PaxRecords records, String hash)
+            throws IOException {
         var attributes = new TreeMap<String, String>();
         for (var one : records.all()) {
             if (one.getKey().startsWith(ATTRIBUTE)) {
@@ -74,7 +74,7 @@ public record TarFingerprint(
                 (int) header.shortNumber(MODE) & PERMISSIONS,
                 number(records, "uid", header.shortNumber(USER)),
                 number(records, "gid", header.shortNumber(GROUP)),
-                number(records, "mtime", header.number(MODIFIED)),
+                number(records, "mtime", header.time(MODIFIED)),
                 Collections.unmodifiableSortedMap(attributes),
                 entry.type() == TarEntry.Type.SPECIAL
                         ? "%c %d:%d"

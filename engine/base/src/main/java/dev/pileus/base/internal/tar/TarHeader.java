@@ -91,6 +91,15 @@ final class TarHeader {
         return field.startsWith(BINARY) && binary >= 0 ? binary : octal(field);
     }
 
+    /// Reads a time, which GNU tar writes as a negative binary number before 1970.
+    long time(int offset) throws IOException {
+        var field = block.substring(offset, offset + NUMBER_LENGTH);
+        return field.startsWith("\377\377\377\377")
+                ? ByteBuffer.wrap(field.getBytes(StandardCharsets.ISO_8859_1))
+                        .getLong(BINARY.length())
+                : number(offset);
+    }
+
     /// Reads a mode, an ID or a device number, which is octal or, from 2^21 on, binary.
     long shortNumber(int offset) throws IOException {
         var field = block.substring(offset, offset + Long.BYTES);
