@@ -187,7 +187,7 @@ public final class FileTransfer {
     /// @throws FileAlreadyExistsException if the target is a folder, or exists and the source is a
     ///   folder
     public Downloaded download(String wanted, Path target) throws IOException {
-        return new FileDownload(files, progress).to(wanted, target);
+        return new FileDownload(files, progress).to(wanted, target, true);
     }
 
     /// Downloads several files or folders into an existing folder.
