@@ -94,6 +94,7 @@
               <outputDirectory>${project.build.directory}</outputDirectory>
               <includes>
                 <include>dev/pileus/model/cloud/Fake*</include>
+                <include>dev/pileus/model/internal/backup/files/ArchivedTree*</include>
                 <include>dev/pileus/model/plan/Guest*</include>
                 <include>dev/pileus/model/plan/Scene*</include>
                 <include>dev/pileus/model/plan/Software*</include>

@@ -12,7 +12,7 @@ import java.util.zip.GZIPInputStream;
 
 /// Unpacks an archive to a plain tarball: gzip itself, other compressions with this computer's
 /// programs.
-final class Decompression {
+public final class Decompression {
     static final int BUFFER = 1 << 16;
     private static final int SIGNATURE = 3;
 
@@ -27,7 +27,7 @@ final class Decompression {
     /// Returns the tarball, which ends early if a program fails. The caller closes both streams.
     ///
     /// @throws FailedException if the program is not installed
-    static InputStream of(InputStream archive) throws IOException {
+    public static InputStream of(InputStream archive) throws IOException {
         var bytes = new BufferedInputStream(archive, BUFFER);
         bytes.mark(SIGNATURE);
         var signature = HexFormat.of().formatHex(bytes.readNBytes(SIGNATURE));

@@ -10,8 +10,8 @@ import tools.jackson.core.JacksonException;
 
 /// The ranges by which a server has shifted the owners of files on its disk. An export holds the
 /// shifted IDs, and another product may store the same files without a shift.
-record IdMap(List<Range> ranges) {
-    static final IdMap NONE = new IdMap(List.of());
+public record IdMap(List<Range> ranges) {
+    public static final IdMap NONE = new IdMap(List.of());
 
     /// The tags of an ACL's entries for a named user and a named group.
     private static final int ACL_USER = 2;
@@ -24,10 +24,10 @@ record IdMap(List<Range> ranges) {
 
     private static final int REVISION = 3;
 
-    record Range(boolean users, boolean groups, long onDisk, long inside, long length) {}
+    public record Range(boolean users, boolean groups, long onDisk, long inside, long length) {}
 
     /// Reads the map of an instance, a snapshot or a volume; none if it is unset or unreadable.
-    static IdMap of(Map<String, String> config) {
+    public static IdMap of(Map<String, String> config) {
         var text =
                 config.getOrDefault(
                         "volatile.last_state.idmap",
@@ -82,7 +82,7 @@ record IdMap(List<Range> ranges) {
     }
 
     /// Returns the ID that the container sees; a distinct negative one if it is not mapped.
-    long unshift(long id, boolean ofUser) {
+    public long unshift(long id, boolean ofUser) {
         for (var range : ranges) {
             if ((ofUser ? range.users : range.groups)
                     && id >= range.onDisk
