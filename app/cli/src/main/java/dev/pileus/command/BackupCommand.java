@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
             BackupVerifyCommand.class,
             BackupTestCommand.class,
             BackupRestoreCommand.class,
+            BackupExtractCommand.class,
             BackupPruneCommand.class,
             BackupScheduleCommand.class,
             BackupJobCommand.class,

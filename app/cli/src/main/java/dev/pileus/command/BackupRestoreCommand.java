@@ -133,17 +133,25 @@ final class BackupRestoreCommand extends ConsoleCommand {
     }
 
     private RestoreSelection selection() {
-        // An unset shell variable must not select everything.
-        require(
-                Stream.of(project, instance, volume, name)
-                        .flatMap(Optional::stream)
-                        .noneMatch(String::isBlank),
-                "restore.usage.empty");
-        require(instance.isEmpty() || volume.isEmpty(), "restore.usage.both");
+        var selection = selection(project, instance, volume);
+        require(name.filter(String::isBlank).isEmpty(), "restore.usage.empty");
         require(name.isEmpty() || instance.isPresent() || volume.isPresent(), "restore.usage.name");
         require(
                 !settings || Stream.of(project, instance, volume).allMatch(Optional::isEmpty),
                 "backupsettings.usage");
+        return selection;
+    }
+
+    /// Reads the options that name a project, an instance or a volume.
+    static RestoreSelection selection(
+            Optional<String> project, Optional<String> instance, Optional<String> volume) {
+        // An unset shell variable must not select everything.
+        require(
+                Stream.of(project, instance, volume)
+                        .flatMap(Optional::stream)
+                        .noneMatch(String::isBlank),
+                "restore.usage.empty");
+        require(instance.isEmpty() || volume.isEmpty(), "restore.usage.both");
         var within = project.orElse("");
         var parts = VOLUME.matcher(volume.orElse(""));
         if (parts.matches()) {
@@ -157,7 +165,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
                 .orElse(RestoreSelection.project(within));
     }
 
-    private static void require(boolean valid, String key) {
+    static void require(boolean valid, String key) {
         if (!valid) {
             throw new CommandFailure(Phrase.of(key), CommandFailure.USAGE);
         }
