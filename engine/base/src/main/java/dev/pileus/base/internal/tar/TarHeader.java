@@ -42,11 +42,15 @@ final class TarHeader {
 
     /// Verifies the checksum, which some programs compute from signed bytes.
     void verify() throws IOException {
-        var blanked =
-                block.substring(0, CHECKSUM) + " ".repeat(TYPE - CHECKSUM) + block.substring(TYPE);
+        int unsigned = 0;
+        int signed = 0;
+        for (int at = 0; at < BLOCK; at++) {
+            char one = at >= CHECKSUM && at < TYPE ? ' ' : block.charAt(at);
+            unsigned += one;
+            signed += (byte) one;
+        }
         var recorded = octal(block.substring(CHECKSUM, TYPE));
-        if (recorded != blanked.chars().sum()
-                && recorded != blanked.chars().map(one -> (byte) one).sum()) {
+        if (recorded != unsigned && recorded != signed) {
             throw new StreamCorruptedException("a header has a wrong checksum");
         }
     }
