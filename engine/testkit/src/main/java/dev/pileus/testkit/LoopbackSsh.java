@@ -87,6 +87,7 @@ public final class LoopbackSsh implements AutoCloseable {
         UsePAM no
         PidFile none
         MaxStartups 50
+        Subsystem sftp internal-sftp
         """
                 .formatted(directory.resolve("host"), directory.resolve("authorized"));
     }

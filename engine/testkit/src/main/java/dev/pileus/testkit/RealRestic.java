@@ -1,0 +1,34 @@
+package dev.pileus.testkit;
+
+import dev.pileus.base.internal.Subprocess;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// Marks tests that run restic. Where it is not installed, they are skipped with the reason; with
+/// the environment variable `CI=true` they fail.
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(RealRestic.RealResticExtension.class)
+public @interface RealRestic {
+
+    /// Checks whether restic is installed; see [RealRestic].
+    final class RealResticExtension implements ExecutionCondition {
+        @Override
+        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+            return PeerExtension.verdict(missing(), "true".equals(System.getenv("CI")));
+        }
+
+        private static Optional<String> missing() {
+            return Subprocess.find("restic", System.getenv("PATH")).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("No restic: apt-get install restic");
+        }
+    }
+}
