@@ -12,6 +12,7 @@ License: Apache-2.0
 AutoReqProv: no
 Requires: gtk3, libglvnd-glx, libXxf86vm, libXtst, pango, freetype, fontconfig
 Recommends: lxc, busybox, google-noto-sans-cjk-fonts
+Suggests: restic
 
 %description
 Shows a cluster as a map of its members and does maintenance by drag and drop,
