@@ -160,6 +160,8 @@ public final class ArchiveTransfer {
             case NoSuchFileException _ -> Phrase.of("exports.folder.none");
             case FileSystemException other when other.getReason() != null ->
                     Phrase.verbatim(other.getReason());
+            case IOException other when other.getCause() instanceof FailedException worded ->
+                    worded.words();
             case IOException other when FULL.matcher(String.valueOf(other.getMessage())).find() ->
                     Phrase.of("exports.file.full");
             default -> ErrorTexts.of(failure);

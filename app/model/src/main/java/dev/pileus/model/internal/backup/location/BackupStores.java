@@ -1,7 +1,11 @@
 package dev.pileus.model.internal.backup.location;
 
+import dev.pileus.base.internal.ProcessVariables;
+import dev.pileus.model.internal.backup.restic.ResticLocation;
+import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.StoreException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -13,7 +17,10 @@ public final class BackupStores {
     ///
     /// @param configuration the console's configuration directory
     /// @throws InvalidPathException if the text can name no folder
+    /// @throws StoreException if the text of a repository is refused
     public static BackupStore of(String location, Path configuration) {
-        return new BackupFolder(Path.of(location));
+        return ResticLocation.matches(location)
+                ? ResticStore.of(location, configuration, ProcessVariables.ofThisProcess())
+                : new BackupFolder(Path.of(location));
     }
 }

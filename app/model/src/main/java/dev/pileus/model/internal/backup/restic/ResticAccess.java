@@ -1,0 +1,147 @@
+package dev.pileus.model.internal.backup.restic;
+
+import dev.pileus.api.Json;
+import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.model.internal.backup.store.OwnerFiles;
+import dev.pileus.model.internal.backup.store.StoreException;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+
+/// The variables with which restic opens a repository. In rising precedence, they are those saved
+/// in the workspace, those of the environment, and a password that was typed in this process.
+public final class ResticAccess {
+    public static final String PASSWORD = "RESTIC_PASSWORD";
+    public static final String PASSWORD_FILE = "RESTIC_PASSWORD_FILE";
+    public static final String PASSWORD_COMMAND = "RESTIC_PASSWORD_COMMAND";
+    static final String REPOSITORY = "RESTIC_REPOSITORY";
+    static final String REPOSITORY_FILE = "RESTIC_REPOSITORY_FILE";
+
+    private static final int VERSION = 1;
+    private static final Set<String> PASSWORDS = Set.of(PASSWORD, PASSWORD_FILE, PASSWORD_COMMAND);
+    private static final Pattern PATHS =
+            Pattern.compile(
+                    "RESTIC_(PASSWORD_FILE|REPOSITORY_FILE|CACERT|TLS_CLIENT_CERT|CACHE_DIR)|AWS_(SHARED_CREDENTIALS|CONFIG)_FILE|GOOGLE_APPLICATION_CREDENTIALS|RCLONE_CONFIG|SSL_CERT_FILE");
+    private static final Pattern SETTINGS =
+            Pattern.compile(
+                    "RESTIC_(PASSWORD_COMMAND|KEY_HINT|COMPRESSION|PACK_SIZE|REST_USERNAME)|AWS_(PROFILE|(DEFAULT_)?REGION)|GOOGLE_PROJECT_ID|AZURE_ACCOUNT_NAME");
+    private static final Pattern SECRETS =
+            Pattern.compile(".*(PASS|PASSWORD|SECRET|KEY|TOKEN|SAS)");
+    private static final Map<Path, String> TYPED = new ConcurrentHashMap<>();
+
+    private final ResticLocation location;
+    private final Path workspace;
+    private final Map<String, String> environment;
+
+    /// The content of `access.json`.
+    private record Saved(int version, Map<String, String> variables) {}
+
+    ResticAccess(ResticLocation location, Path workspace, Map<String, String> environment) {
+        this.location = location;
+        this.workspace = workspace;
+        this.environment = environment;
+    }
+
+    /// Returns the saved variables.
+    public Map<String, String> saved() {
+        try {
+            var saved = Json.mapper().readValue(Files.readAllBytes(file()), Saved.class);
+            if (saved != null && saved.version() == VERSION && saved.variables() != null) {
+                return saved.variables();
+            }
+        } catch (NoSuchFileException none) {
+            return Map.of();
+        } catch (IOException | JacksonException reportedBelow) {
+            // The remedy is the same as for a later version.
+        }
+        throw new StoreException(Phrase.of("restic.access", file().toString()));
+    }
+
+    /// Saves those of the variables in effect that restic reads and that are no secrets. A saved
+    /// source of the password stays unless the environment has another file or command.
+    public void save() throws IOException {
+        var kept = new TreeMap<String, String>();
+        environment.forEach((name, value) -> {
+            if (!value.isEmpty() && PATHS.matcher(name).matches()) {
+                kept.put(name, Path.of(value).toAbsolutePath().toString());
+            } else if (SETTINGS.matcher(name).matches()) {
+                kept.put(name, value);
+            }
+        });
+        var all = new TreeMap<>(saved());
+        overlay(all, kept);
+        OwnerFiles.createFolder(workspace);
+        DurableFiles.write(
+                file(), Json.mapper().writeValueAsString(new Saved(VERSION, all)), "rw-------");
+    }
+
+    /// Keeps a password in memory, for all stores of this repository. An empty text drops it.
+    public void remember(String password) {
+        TYPED.put(workspace, password);
+    }
+
+    /// Returns whether any variable gives a password, right or wrong.
+    public boolean hasPassword() {
+        return hasPassword(variables());
+    }
+
+    private static boolean hasPassword(Map<String, String> variables) {
+        return PASSWORDS.stream().anyMatch(name -> !variables.getOrDefault(name, "").isEmpty());
+    }
+
+    /// Returns restic's whole environment.
+    Map<String, String> variables() {
+        var all = new HashMap<>(saved());
+        overlay(all, environment);
+        overlay(all, Map.of(PASSWORD, TYPED.getOrDefault(workspace, "")));
+        all.put(REPOSITORY, location.withPassword(all));
+        all.remove(REPOSITORY_FILE);
+        // Keeps ssh from asking on the terminal, once for each archive.
+        all.putIfAbsent("SSH_ASKPASS", "false");
+        all.putIfAbsent("SSH_ASKPASS_REQUIRE", "force");
+        all.put("RESTIC_PROGRESS_FPS", "0.1");
+        return all;
+    }
+
+    /// Replaces all sources of the password at once, since restic has a precedence of its own.
+    private static void overlay(Map<String, String> lower, Map<String, String> upper) {
+        if (hasPassword(upper)) {
+            lower.keySet().removeAll(PASSWORDS);
+        }
+        upper.forEach((name, value) -> {
+            if (!value.isEmpty()) {
+                lower.put(name, value);
+            }
+        });
+    }
+
+    /// Hides the secrets of an environment in a message.
+    static String scrub(String message, Map<String, String> variables) {
+        var secrets =
+                Stream.concat(
+                        ResticLocation.password(variables.getOrDefault(REPOSITORY, "")).stream(),
+                        variables.keySet().stream()
+                                .filter(SECRETS.asMatchPredicate())
+                                .map(variables::get));
+        var text = message;
+        for (var secret : secrets.sorted(Comparator.comparingInt(one -> -one.length())).toList()) {
+            text = secret.isEmpty() ? text : text.replace(secret, "***");
+        }
+        return text;
+    }
+
+    private Path file() {
+        return workspace.resolve("access.json");
+    }
+}

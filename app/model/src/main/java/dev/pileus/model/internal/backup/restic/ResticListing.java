@@ -1,0 +1,113 @@
+package dev.pileus.model.internal.backup.restic;
+
+import dev.pileus.model.internal.backup.store.BackupNames;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The snapshots of Pileus in a repository at one moment, grouped into backups.
+final class ResticListing {
+    private final List<Snapshot> snapshots;
+    private final boolean whole;
+    private final Map<String, List<Snapshot>> runs;
+
+    /// By name, the catalog of each backup, and the last snapshot of each run that has none.
+    private final TreeMap<String, Snapshot> backups = new TreeMap<>();
+
+    /// Groups snapshots.
+    ///
+    /// @param whole false if restic has skipped a snapshot that it could not read
+    ResticListing(List<Snapshot> snapshots, boolean whole) {
+        this.snapshots = snapshots.stream().sorted(Comparator.comparing(Snapshot::time)).toList();
+        this.whole = whole;
+        runs =
+                this.snapshots.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Snapshot::run, LinkedHashMap::new, Collectors.toList()));
+        var seen = new HashSet<String>();
+        this.snapshots.stream()
+                .filter(one -> one.isCatalog() && seen.add(one.original()))
+                .forEach(one -> add(one.backup(), one));
+        for (var run : runs.values()) {
+            if (run.stream().noneMatch(Snapshot::isCatalog)) {
+                add(BackupNames.idOf(run.getLast().backup()) + BackupNames.PARTIAL, run.getLast());
+            }
+        }
+    }
+
+    /// Moves a backup to the next free ID if another computer has taken its name at the same time.
+    private void add(String name, Snapshot snapshot) {
+        var id = BackupNames.idOf(name);
+        var free =
+                backups.containsKey(name)
+                        ? BackupNames.freeId(
+                                BackupNames.ID.parse(id, Instant::from),
+                                snapshots.stream()
+                                        .map(Snapshot::backup)
+                                        .collect(
+                                                Collectors.toCollection(
+                                                        () -> new HashSet<>(backups.keySet()))))
+                        : id;
+        backups.put(free + name.substring(id.length()), snapshot);
+    }
+
+    ResticListing with(Snapshot added) {
+        return new ResticListing(
+                Stream.concat(snapshots.stream(), Stream.of(added)).toList(), whole);
+    }
+
+    /// Returns the names, newest first.
+    List<String> names() {
+        return List.copyOf(backups.descendingKeySet());
+    }
+
+    Optional<Snapshot> catalog(String name) {
+        return Optional.ofNullable(backups.get(name)).filter(Snapshot::isCatalog);
+    }
+
+    Optional<String> nameOf(String run) {
+        return names().stream()
+                .filter(name -> catalog(name).filter(one -> one.run().equals(run)).isPresent())
+                .findFirst();
+    }
+
+    boolean isWhole() {
+        return whole;
+    }
+
+    List<Snapshot> run(String run) {
+        return runs.getOrDefault(run, List.of());
+    }
+
+    /// Finds a snapshot of a run by the ID that it had at first, or by the beginning of that.
+    Optional<Snapshot> find(String run, String original) {
+        return run(run).stream().filter(one -> one.original().startsWith(original)).findFirst();
+    }
+
+    /// Returns the marks of damage of a catalog's backup.
+    List<Snapshot> marks(Snapshot catalog) {
+        return run(catalog.run()).stream()
+                .filter(one ->
+                        one.file().equals(Snapshot.MARK) && one.backup().equals(catalog.backup()))
+                .toList();
+    }
+
+    /// Returns the snapshots of runs without a catalog, if a run's last one passes a test. Returns
+    /// none if a snapshot is unreadable, which could be that catalog.
+    List<Snapshot> leftovers(Predicate<Snapshot> abandoned) {
+        return backups.values().stream()
+                .filter(last -> whole && !last.isCatalog() && last.isKnownFormat())
+                .filter(abandoned)
+                .flatMap(last -> run(last.run()).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pileus.model.internal.backup.restic;
+
+import dev.pileus.model.internal.backup.store.BackupNames;
+import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.text.Remark;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Deletes and thins backups. Catalogs go first, so that a kill leaves each backup whole or gone,
+/// and a part goes only when no catalog names it any more.
+record ResticRemoval(ResticStore store) {
+    /// Works as [BackupStore#remove], once there are no readers.
+    int remove(List<String> deleted, Map<String, Set<String>> thinned, Consumer<Remark> problems)
+            throws IOException {
+        var listing = store.listing();
+        // Comes first, so that an append-only repository gets no thinned copy each night.
+        delete(deleted.stream().flatMap(name -> listing.catalog(name).stream()).toList());
+        var replaced = new ArrayList<Snapshot>();
+        for (var entry : thinned.entrySet()) {
+            try {
+                replaced.add(thin(entry.getKey(), entry.getValue()));
+            } catch (IOException e) {
+                problems.accept(
+                        Remark.danger(
+                                "retention.notThinned", entry.getKey(), ArchiveTransfer.reason(e)));
+            }
+        }
+        delete(replaced);
+        return replaced.size();
+    }
+
+    private void delete(List<Snapshot> catalogs) throws IOException {
+        // Includes the duplicates that a killed `restic tag` leaves.
+        store.forget(
+                catalogs.stream()
+                        .flatMap(one ->
+                                store.listing().run(one.run()).stream()
+                                        .filter(same -> same.original().equals(one.original())))
+                        .toList());
+        var unused = new ArrayList<Snapshot>();
+        for (var run : catalogs.stream().map(Snapshot::run).distinct().toList()) {
+            unused.addAll(unused(run));
+        }
+        store.forget(unused);
+    }
+
+    /// Adds the catalog of what remains, and returns the one that it replaces.
+    private Snapshot thin(String name, Set<String> kept) throws IOException {
+        var backup = StoredBackup.read(store, name);
+        if (!backup.problems().isEmpty()) {
+            throw new IOException(name + " has become unreadable");
+        }
+        var files = new ResticFiles(store, name);
+        var whole = files.snapshot();
+        var parts = new HashMap<>(files.catalog().parts());
+        parts.keySet().retainAll(kept);
+        var description = backup.requireManifest().thinned(kept).describe(backup.definitions());
+        var tags = new HashMap<>(whole.tags());
+        tags.put("backup", BackupNames.thinned(backup.id(), store.listing().names()::contains));
+        tags.remove("added");
+        store.add(new Catalog(description, parts), tags);
+        return whole;
+    }
+
+    private List<Snapshot> unused(String run) throws IOException {
+        var listing = store.listing();
+        var unused = new ArrayList<>(listing.run(run));
+        for (var catalog : listing.run(run)) {
+            if (catalog.isCatalog()) {
+                unused.remove(catalog);
+                unused.removeAll(listing.marks(catalog));
+                for (var part : store.catalogs().read(catalog).parts().values()) {
+                    unused.removeIf(one -> one.original().equals(part.snapshot()));
+                }
+            }
+        }
+        return listing.isWhole() ? unused : List.of();
+    }
+}
