@@ -9,7 +9,6 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.client.internal.exports.ExportSource;
-import dev.pileus.client.internal.exports.UploadSource;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -227,7 +226,7 @@ public final class BackupCalls {
         return upload(newVolume(project, pool, member), file, options, progress);
     }
 
-    /// Uploads an ISO file that need not be local. Not API.
+    /// Uploads an ISO file that need not be local.
     public Accepted importIso(
             String project,
             String pool,

@@ -5,7 +5,6 @@ import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.api.NewImage;
 import dev.pileus.api.Project;
-import dev.pileus.client.internal.exports.UploadSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -117,7 +116,7 @@ public final class ImageCalls {
                 Transfer.file(rootfs, done -> progress.accept(first + done)));
     }
 
-    /// Uploads the one or two files of an image, which need not be local. Not API.
+    /// Uploads the one or two files of an image, which need not be local.
     public Accepted uploadFiles(
             String project, List<? extends UploadSource> files, LongConsumer progress) {
         var first = files.getFirst();

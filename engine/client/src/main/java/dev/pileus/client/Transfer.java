@@ -1,7 +1,6 @@
 package dev.pileus.client;
 
 import dev.pileus.client.internal.exports.DownloadReader;
-import dev.pileus.client.internal.exports.UploadSource;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.pileus.model.internal.exports;
 
-import dev.pileus.client.internal.exports.UploadSource;
+import dev.pileus.client.UploadSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

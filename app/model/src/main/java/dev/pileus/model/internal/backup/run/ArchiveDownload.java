@@ -74,7 +74,7 @@ record ArchiveDownload(
             LongConsumer progress) {
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
         var algorithms =
-                new ArrayDeque<>(unpacks(one) ? Unpacking.fastAlgorithms() : List.of("gzip"));
+                new ArrayDeque<>(unpacks(one) ? PlainDownload.fastAlgorithms() : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = snapshots(one);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);

@@ -29,7 +29,7 @@ final class ArchiveWriting {
     static long unpack(
             InputStream download, String algorithm, OutputStream file, LongConsumer progress)
             throws IOException {
-        return Unpacking.read(
+        return PlainDownload.read(
                 counted(download, _ -> {}),
                 algorithm,
                 plain -> copy(plain, ArchiveFormat.NONE, file, progress));
@@ -44,7 +44,7 @@ final class ArchiveWriting {
             OutputStream file,
             LongConsumer progress)
             throws IOException {
-        return Unpacking.read(
+        return PlainDownload.read(
                 counted(download, progress),
                 algorithm,
                 plain -> {

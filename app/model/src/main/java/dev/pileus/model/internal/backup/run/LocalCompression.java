@@ -47,11 +47,15 @@ final class LocalCompression {
         return new BufferedOutputStream(packing, BUFFER);
     }
 
+    /// Starts a program that packs or unpacks its input. The caller ends it.
+    static Process start(String program, String mode) throws IOException {
+        return new ProcessBuilder(program, mode)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
     private static OutputStream through(String program, OutputStream file) throws IOException {
-        var process =
-                new ProcessBuilder(program, "-c")
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        var process = start(program, "-c");
         var status =
                 new FutureTask<>(() -> {
                     try (var packed = process.getInputStream()) {

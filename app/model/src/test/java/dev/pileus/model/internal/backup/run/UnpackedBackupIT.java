@@ -20,6 +20,7 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.store.BackupDraft;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupStore;
@@ -41,11 +42,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -62,6 +65,35 @@ class UnpackedBackupIT {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
             exercise(cluster);
         }
+    }
+
+    /// Incus 7 refuses the request, and LXD 5.0 fails the operation.
+    @Test
+    @RealIncus
+    @RealLxd
+    void fallsBackOnAServerWithoutZstd() throws IOException {
+        var bin = Files.createDirectory(home.resolve("bin"));
+        var link =
+                "for d in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do ln -s $d/* $0; done; rm -f $0/zstd";
+        Command.of("sh", "-c", link, bin.toString()).output();
+        var options = ClusterOptions.size(1).environment(Map.of("PATH", bin.toString()));
+        try (var cluster = IncusCluster.start(options)) {
+            backsUpAStoppedInstance(cluster, "incus");
+        }
+        try (var cluster = LxdCluster.start(options)) {
+            backsUpAStoppedInstance(cluster, "lxd");
+        }
+    }
+
+    private void backsUpAStoppedInstance(RealCluster cluster, String name) throws IOException {
+        cluster.client("init", RealCluster.IMAGE, "db");
+        var folder = new BackupFolder(home.resolve(name));
+        try (var connection = connect(cluster)) {
+            run(connection, replacing(BackupStore.class, folder, "deduplicates", _ -> true), "");
+        }
+        assertThat(folder.read("latest").items())
+                .extracting(BackupItem::file)
+                .containsExactly("instances/default/db.tar");
     }
 
     @Test
@@ -137,7 +169,7 @@ class UnpackedBackupIT {
 
     private static void acceptsTheFastCompressions(ServerApi api) throws IOException {
         var source = ExportSource.instance("default", "db");
-        for (var algorithm : Unpacking.fastAlgorithms()) {
+        for (var algorithm : PlainDownload.fastAlgorithms()) {
             long size =
                     api.backups()
                             .storeAndRead(

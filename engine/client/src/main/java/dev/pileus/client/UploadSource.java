@@ -1,9 +1,9 @@
-package dev.pileus.client.internal.exports;
+package dev.pileus.client;
 
 import java.io.IOException;
 import java.io.InputStream;
 
-/// A file that can be read from its start, any number of times. Not API.
+/// A file to upload that need not be local. It can be read from its start, any number of times.
 public interface UploadSource {
     /// Returns how messages name the file, ending with its extension.
     String name();
@@ -11,5 +11,6 @@ public interface UploadSource {
     /// Returns the size in bytes.
     long size();
 
+    /// Opens the content, which the caller closes.
     InputStream open() throws IOException;
 }

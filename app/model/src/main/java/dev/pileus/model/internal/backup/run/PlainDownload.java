@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.zip.GZIPInputStream;
 
 /// Turns a download into a plain tarball while it arrives, in constant memory.
-final class Unpacking {
+final class PlainDownload {
     private static final int BUFFER = 1 << 16;
 
     /// Reads a tarball, whose checksum is verified if it reads to the end.
@@ -21,7 +21,7 @@ final class Unpacking {
         long read(InputStream tarball) throws IOException;
     }
 
-    private Unpacking() {}
+    private PlainDownload() {}
 
     /// Returns the compressions to ask for if the archive is not kept in them, the cheapest first.
     /// `none` is not among them: Incus never ends such an export if its client has gone, nor one
@@ -46,10 +46,7 @@ final class Unpacking {
     }
 
     private static long throughZstd(InputStream download, TarballReader reader) throws IOException {
-        var process =
-                new ProcessBuilder("zstd", "-dc")
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        var process = LocalCompression.start("zstd", "-dc");
         var reading =
                 new FutureTask<>(() -> {
                     try {
