@@ -36,10 +36,13 @@ class BundlesTest {
     /// Configuration keys and file names that begin like message keys.
     private static final Set<String> NOT_MESSAGES =
             Set.of(
+                    "access.json",
+                    "catalog.tar",
                     "definitions.json",
                     "history.md",
                     "instances.placement.scriptlet",
                     "placement.group",
+                    "restic.exe",
                     "sandbox.properties",
                     "settings.json");
 

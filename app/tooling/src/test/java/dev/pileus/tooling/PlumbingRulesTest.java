@@ -66,7 +66,7 @@ class PlumbingRulesTest {
                     .and(
                             not(
                                     named(
-                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|Decompression|LocalCompression")))
+                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|Decompression|LocalCompression|ResticProcess")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")

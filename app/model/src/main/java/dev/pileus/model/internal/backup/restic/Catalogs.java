@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// them for some minutes, in memory only. Thread-safe.
 final class Catalogs {
     private static final Duration LIFETIME = Duration.ofMinutes(5);
-    private static final Map<List<String>, Catalog> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<List<String>, ResticCatalog> KNOWN = new ConcurrentHashMap<>();
 
     private final ResticStore store;
 
@@ -25,7 +25,7 @@ final class Catalogs {
         this.store = store;
     }
 
-    Catalog read(Snapshot snapshot) throws IOException {
+    ResticCatalog read(Snapshot snapshot) throws IOException {
         var known = KNOWN.get(key(snapshot));
         if (known != null) {
             return known;
@@ -48,15 +48,15 @@ final class Catalogs {
         }
     }
 
-    private Catalog load(Snapshot snapshot) throws IOException {
+    private ResticCatalog load(Snapshot snapshot) throws IOException {
         try (var input = new Download(store, snapshot)) {
-            var catalog = Catalog.read(input.readAllBytes());
+            var catalog = ResticCatalog.read(input.readAllBytes());
             keep(snapshot, catalog);
             return catalog;
         }
     }
 
-    void keep(Snapshot snapshot, Catalog catalog) {
+    void keep(Snapshot snapshot, ResticCatalog catalog) {
         var key = key(snapshot);
         KNOWN.put(key, catalog);
         CompletableFuture.delayedExecutor(LIFETIME.toSeconds(), TimeUnit.SECONDS)

@@ -210,7 +210,7 @@ final class ResticDraft implements BackupDraft {
     private StoredBackup publish(BackupManifest manifest, Map<String, byte[]> description)
             throws IOException {
         var listing = store.refresh();
-        var confirmed = new HashMap<String, Catalog.Part>();
+        var confirmed = new HashMap<String, ResticCatalog.Part>();
         var unused = new ArrayList<>(listing.run(run));
         parts.forEach((file, receipt) -> {
             var snapshot =
@@ -218,7 +218,7 @@ final class ResticDraft implements BackupDraft {
                             .orElseThrow(() ->
                                     new StoreException(
                                             Phrase.of("restic.unconfirmed", store.location())));
-            confirmed.put(file, new Catalog.Part(snapshot.original(), receipt.bytes()));
+            confirmed.put(file, new ResticCatalog.Part(snapshot.original(), receipt.bytes()));
             unused.remove(snapshot);
         });
         var others =
@@ -232,7 +232,7 @@ final class ResticDraft implements BackupDraft {
                 Long.toString(parts.values().stream().mapToLong(Upload.Receipt::added).sum()));
         small.putAll(description);
         publishing = true;
-        store.add(new Catalog(Map.copyOf(small), confirmed), own);
+        store.add(new ResticCatalog(Map.copyOf(small), confirmed), own);
         unused.addAll(leftovers(listing));
         tidy(unused);
         return StoredBackup.read(store, store.listing().nameOf(run).orElse(name));

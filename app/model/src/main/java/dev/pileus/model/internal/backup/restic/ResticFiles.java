@@ -42,7 +42,7 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         return store.listing().catalog(name).orElseThrow(() -> new NoSuchFileException(location()));
     }
 
-    Catalog catalog() throws IOException {
+    ResticCatalog catalog() throws IOException {
         return store.catalogs().read(snapshot());
     }
 

@@ -64,7 +64,7 @@ record ResticRemoval(ResticStore store) {
         var tags = new HashMap<>(whole.tags());
         tags.put("backup", BackupNames.thinned(backup.id(), store.listing().names()::contains));
         tags.remove("added");
-        store.add(new Catalog(description, parts), tags);
+        store.add(new ResticCatalog(description, parts), tags);
         return whole;
     }
 

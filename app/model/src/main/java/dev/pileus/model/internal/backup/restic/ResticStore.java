@@ -253,7 +253,7 @@ public final class ResticStore implements BackupStore {
         return current;
     }
 
-    void add(Catalog catalog, Map<String, String> tags) throws IOException {
+    void add(ResticCatalog catalog, Map<String, String> tags) throws IOException {
         catalogs.keep(add(Snapshot.CATALOG, catalog.tarball(), tags), catalog);
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// The content of the snapshot that makes a backup: its small files, and where the others are.
 ///
 /// @param parts by [BackupItem#file] or [BackupAttachment#file]
-record Catalog(Map<String, byte[]> files, Map<String, Part> parts) {
+record ResticCatalog(Map<String, byte[]> files, Map<String, Part> parts) {
     private static final String PARTS = "snapshots.txt";
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) (\\d{1,18}) (.+)");
     private static final int BLOCK = 512;
@@ -25,7 +25,7 @@ record Catalog(Map<String, byte[]> files, Map<String, Part> parts) {
     /// @param snapshot see [Snapshot#original]
     record Part(String snapshot, long bytes) {}
 
-    static Catalog read(byte[] tarball) throws IOException {
+    static ResticCatalog read(byte[] tarball) throws IOException {
         var files = new HashMap<String, byte[]>();
         var tar = new TarReader(new ByteArrayInputStream(tarball));
         for (var entry = tar.next(); entry.isPresent(); entry = tar.next()) {
@@ -39,7 +39,7 @@ record Catalog(Map<String, byte[]> files, Map<String, Part> parts) {
                         parts.put(
                                 line.group(3),
                                 new Part(line.group(1), Long.parseLong(line.group(2)))));
-        return new Catalog(files, parts);
+        return new ResticCatalog(files, parts);
     }
 
     byte[] tarball() {
