@@ -7,6 +7,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Project;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.internal.forecast.PacedArrivals;
 import dev.pileus.model.internal.forecast.ProcessorArchitectures;
 import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.plan.Destination.Misfit;
@@ -35,12 +36,6 @@ final class PlacementForecast {
     /// The largest number of candidates for which the sort that Incus uses is stable.
     static final int STABLE_SORT = 12;
 
-    /// The maximum number of just migrated instances that the server may count twice in the
-    /// members' loads: once as an instance, and once as the create operation that a migration is on
-    /// its target. Servers keep counting that operation for five seconds after its end (seen on
-    /// 6.0.4), and no more than this many small instances arrive in that time.
-    private static final int LINGERING = 5;
-
     private final List<MemberImage> others;
     private final Fit fit;
     private final boolean sorts;
@@ -50,6 +45,7 @@ final class PlacementForecast {
     private final int atOnce;
 
     private final Map<String, Integer> loads = new HashMap<>();
+    private final PacedArrivals paced;
 
     /// The target members of the instances placed so far, newest first.
     private final Deque<String> arrivals = new ArrayDeque<>();
@@ -107,6 +103,8 @@ final class PlacementForecast {
         image.operations().stream()
                 .filter(PlacementForecast::creates)
                 .forEach(operation -> loads.merge(operation.location(), 1, Integer::sum));
+        var initial = Map.copyOf(loads);
+        paced = new PacedArrivals(member -> initial.getOrDefault(member, 0));
     }
 
     /// Returns whether the operation is creating an instance. Servers count it even if the
@@ -199,20 +197,18 @@ final class PlacementForecast {
         var destination =
                 atOnce > 1 ? inParallel(fitting) : stable ? byPace(fitting) : byLoad(fitting);
         var likeliest = destination.targets().getFirst();
+        if (atOnce <= 1 && !stable) {
+            // Counts it for a later instance that has fewer candidates.
+            paced.next(destination.targets(), likeliest);
+        }
         loads.merge(likeliest, 1, Integer::sum);
         arrivals.addFirst(likeliest);
         return destination;
     }
 
-    /// Predicts the target allowing for migration speed: the server counts a just migrated instance
-    /// twice on its new member, until its create operation expires. Tries each possible number of
-    /// such instances; the target is certain only if all give the same least loaded member.
+    /// Predicts the target allowing for the speed of this and all earlier migrations.
     private Destination byPace(List<String> fitting) {
-        var possible =
-                possibleDoubleCounts(arrivals.size())
-                        .mapToObj(lingering -> lightest(fitting, lingering).getFirst())
-                        .distinct()
-                        .toList();
+        var possible = paced.next(fitting, lightest(fitting, 1).getFirst());
         return possible.size() == 1
                 ? new Destination.MovesTo(possible.getFirst())
                 : new Destination.OneOf(possible);
@@ -243,7 +239,7 @@ final class PlacementForecast {
     /// once as an instance and once as a recent create operation. The likeliest number, one, comes
     /// first: only the last migration has just ended when the next target is chosen.
     static IntStream possibleDoubleCounts(int arrivals) {
-        int most = Math.min(arrivals, LINGERING);
+        int most = Math.min(arrivals, PacedArrivals.LINGERING);
         int likeliest = Math.min(most, 1);
         return IntStream.concat(
                 IntStream.of(likeliest),
