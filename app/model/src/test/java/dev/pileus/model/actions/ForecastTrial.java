@@ -1,13 +1,10 @@
 package dev.pileus.model.actions;
 
-import static org.awaitility.Awaitility.await;
+import static dev.pileus.model.actions.Settling.eventually;
 
-import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
-import dev.pileus.api.Operation;
 import dev.pileus.api.Product;
-import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlannedChange;
@@ -34,7 +31,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LiveCluster;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Peers;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -45,27 +41,20 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
 /// Takes a step on a real cluster after asking the console for its forecast, and notes where the
 /// server does something else. The truth comes from the server's own lists and from which daemons
 /// run.
 final class ForecastTrial implements AutoCloseable {
-    private static final Duration SETTLED = Duration.ofSeconds(75);
-    private static final Duration POLL = Duration.ofMillis(700);
-
     private final RealCluster cluster;
     private final ServerClient server;
     private final LiveCluster live;
     private final DatabaseWitness database;
+    private final Settling settling;
     private final Set<String> down = new HashSet<>();
     private final List<String> mismatches = new ArrayList<>();
 
@@ -83,70 +72,15 @@ final class ForecastTrial implements AutoCloseable {
         server = Peers.overHttps(cluster, "m1");
         live = Witness.watch(server);
         database = new DatabaseWitness(server, down);
+        settling = new Settling(server, live, down, forwards);
     }
 
     ClusterImage image() {
         return live.image();
     }
 
-    /// Returns the console's image once it agrees with the server, and no earlier operation counts
-    /// for placement any more.
     ClusterImage settledImage() {
-        if (!eventually(() -> isSettled(image()))) {
-            var last = image();
-            throw new AssertionError(
-                    "The image did not settle: "
-                            + List.of(
-                                    last.unread(),
-                                    "forwards shown: " + forwards.isShownBy(last),
-                                    last.members().stream()
-                                            .map(one ->
-                                                    List.of(
-                                                            one.name(),
-                                                            one.condition(),
-                                                            one.reachability()))
-                                            .toList(),
-                                    places(last.instances()),
-                                    last.operations()));
-        }
-        return image();
-    }
-
-    private boolean isSettled(ClusterImage image) {
-        boolean settled =
-                server.operations().list().stream().allMatch(ForecastTrial::isToken)
-                        && image.unread().isEmpty()
-                        && forwards.isShownBy(image)
-                        && image.operations().stream()
-                                .allMatch(one -> one.isFinished() || isToken(one))
-                        && places(image.instances()).equals(places(server.instances().list()))
-                        && roles(image.members().stream().map(MemberImage::member).toList())
-                                .equals(roles(server.members().list()))
-                        && image.members().stream()
-                                .allMatch(one ->
-                                        down.contains(one.name()) ? one.isSilent() : one.answers());
-        if (!settled && (!image.unread().isEmpty() || !forwards.isShownBy(image))) {
-            live.refresh();
-        }
-        return settled;
-    }
-
-    /// LXD lists the tokens of its image replication long after their use.
-    private static boolean isToken(Operation operation) {
-        return operation.operationClass().equals(Operation.CLASS_TOKEN);
-    }
-
-    private static Map<InstanceKey, String> places(List<Instance> instances) {
-        return instances.stream()
-                .collect(
-                        Collectors.toMap(
-                                InstanceKey::of, one -> one.location() + " " + one.statusCode()));
-    }
-
-    private static List<String> roles(List<ClusterMember> members) {
-        return members.stream()
-                .map(one -> one.serverName() + one.status() + new TreeSet<>(one.roles()))
-                .toList();
+        return settling.settledImage();
     }
 
     /// Takes a step in which an alarm about a start is justified.
@@ -200,7 +134,7 @@ final class ForecastTrial implements AutoCloseable {
                 "false differs: " + ending.text());
         mismatches.addAll(
                 forwards.mismatches(
-                        image, plan.cautions(), instances(), ending.completed(), tally));
+                        image, plan.cautions(), settling.instances(), ending.completed(), tally));
         return ending;
     }
 
@@ -265,7 +199,7 @@ final class ForecastTrial implements AutoCloseable {
         } else {
             compareEnding(plan, result);
         }
-        var now = instances();
+        var now = settling.instances();
         plan.instances()
                 .forEach(one -> compare(member, one, Optional.ofNullable(now.get(one.key()))));
         if (image.server().has("clustering_evacuation_force")) {
@@ -329,7 +263,7 @@ final class ForecastTrial implements AutoCloseable {
             return true;
         }
         compareEnding(plan, result);
-        var now = instances();
+        var now = settling.instances();
         for (var one : plan.returning()) {
             var found = Optional.ofNullable(now.get(one.key()));
             boolean up = found.filter(Instance::isUp).isPresent();
@@ -427,7 +361,7 @@ final class ForecastTrial implements AutoCloseable {
                                         .noneMatch(one -> one.serverName().equals(member))
                                 && database.quorum().equals(forecast.after()));
         expect(met, forecast.after() + ", but " + database.quorum());
-        var now = instances();
+        var now = settling.instances();
         expect(forecast.lost().stream().noneMatch(now::containsKey), "lost instances still exist");
         compareQuorum();
         return true;
@@ -453,37 +387,6 @@ final class ForecastTrial implements AutoCloseable {
         expect(
                 eventually(() -> Quorum.of(image()).equals(database.quorum())),
                 "the console shows " + Quorum.of(image()));
-    }
-
-    /// Lists the instances. Soon after a member's restart, Incus may list its instances as Error,
-    /// which says nothing about them.
-    private Map<InstanceKey, Instance> instances() {
-        return await("the states of the instances")
-                .atMost(SETTLED)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(POLL)
-                .until(
-                        () -> server.instances().list(),
-                        all ->
-                                all.stream()
-                                        .allMatch(one ->
-                                                one.statusCode() != StatusCode.ERROR
-                                                        || down.contains(one.location())))
-                .stream()
-                .collect(Collectors.toMap(InstanceKey::of, one -> one));
-    }
-
-    private static boolean eventually(Callable<Boolean> condition) {
-        try {
-            await().atMost(SETTLED)
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(POLL)
-                    .ignoreExceptionsInstanceOf(ClientException.class)
-                    .until(condition);
-            return true;
-        } catch (ConditionTimeoutException never) {
-            return false;
-        }
     }
 
     private void expect(boolean met, String otherwise) {
