@@ -49,7 +49,7 @@ final class Catalogs {
     }
 
     private ResticCatalog load(Snapshot snapshot) throws IOException {
-        try (var input = new Download(store, snapshot)) {
+        try (var input = new Download(store, snapshot, true)) {
             var catalog = ResticCatalog.read(input.readAllBytes());
             keep(snapshot, catalog);
             return catalog;

@@ -4,18 +4,22 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Optional;
 
 /// Streams the file of a snapshot. It takes no lock in the repository, so a prune or a new tag may
 /// move the data meanwhile. Damage therefore counts only if a second attempt meets it too.
 final class Download extends InputStream {
     private final ResticStore store;
     private final Snapshot snapshot;
+    private final boolean cached;
     private ResticProcess process;
     private long position;
     private boolean repeated;
 
-    Download(ResticStore store, Snapshot snapshot) {
+    /// Starts restic.
+    ///
+    /// @param cached whether restic may use its cache, which hides damage of index and trees
+    Download(ResticStore store, Snapshot snapshot, boolean cached) {
+        this.cached = cached;
         this.store = store;
         this.snapshot = snapshot;
         process = start(snapshot);
@@ -23,8 +27,10 @@ final class Download extends InputStream {
 
     private ResticProcess start(Snapshot current) {
         var restic = store.restic();
+        var file = "/" + current.file();
         return restic.start(
-                restic.command(List.of("dump", "--no-lock", current.id(), "/" + current.file())));
+                restic.command(
+                        List.of("dump", "--no-lock", "--no-cache=" + !cached, current.id(), file)));
     }
 
     @Override
@@ -43,11 +49,15 @@ final class Download extends InputStream {
             if (e.fault != ResticFault.DAMAGED && e.fault != ResticFault.NO_SNAPSHOT) {
                 throw e.at(store.restic().location());
             }
-            var current =
-                    repeated
-                            ? Optional.<Snapshot>empty()
-                            : store.refresh().find(snapshot.run(), snapshot.original());
-            if (current.isEmpty()) {
+            // Throws if the whole repository has gone, as with its disk.
+            var current = store.refresh().findNeeded(snapshot.run(), snapshot.original());
+            if (repeated && current.isPresent() && e.fault == ResticFault.NO_SNAPSHOT) {
+                // restic also says so of a snapshot that it could not fetch.
+                throw new ResticFault.Failure(
+                                ResticFault.UNREACHABLE, String.valueOf(e.getMessage()))
+                        .at(store.restic().location());
+            }
+            if (repeated || current.isEmpty()) {
                 throw new IOException(new FailedException(e.at(store.restic().location()).words()));
             }
             repeated = true;

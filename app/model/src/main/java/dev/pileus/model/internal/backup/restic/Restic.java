@@ -20,7 +20,11 @@ import tools.jackson.core.JacksonException;
 record Restic(ResticLocation location, ResticAccess access) {
     private static final Logger LOG = LoggerFactory.getLogger(Restic.class);
     private static final Set<Path> RECENT_ENOUGH = ConcurrentHashMap.newKeySet();
-    private static final Pattern SKIPPED = Pattern.compile("could not load|Ignoring");
+    private static final Pattern SKIPPED = Pattern.compile("could not load snapshot|Ignoring \"");
+
+    /// A snapshot that was skipped although it may be whole, as after a fault of the network.
+    private static final Pattern UNREAD =
+            Pattern.compile("(" + SKIPPED + ")(?!.*invalid data returned)");
 
     /// Before 0.19, restic reports success after this.
     private static final Pattern UNDELETED = Pattern.compile("unable to remove");
@@ -98,7 +102,8 @@ record Restic(ResticLocation location, ResticAccess access) {
             }
             return new ResticListing(
                     found.valueStream().flatMap(one -> Snapshot.read(one).stream()).toList(),
-                    !process.hasWarned(SKIPPED));
+                    !process.hasWarned(SKIPPED),
+                    process.hasWarned(UNREAD) ? process.failure().at(location).words() : null);
         } catch (JacksonException e) {
             throw new ResticFault.Failure(ResticFault.OTHER, e.getOriginalMessage());
         }

@@ -35,7 +35,7 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         if (small != null) {
             return new ByteArrayInputStream(small);
         }
-        return new Download(store, part(file).orElseThrow(() -> missing(file)));
+        return new Download(store, part(file).orElseThrow(() -> missing(file)), false);
     }
 
     Snapshot snapshot() throws IOException {
@@ -50,7 +50,7 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         var part = catalog().parts().get(file);
         return part == null
                 ? Optional.empty()
-                : store.listing().find(snapshot().run(), part.snapshot());
+                : store.listing().findNeeded(snapshot().run(), part.snapshot());
     }
 
     private static IOException missing(String file) {
@@ -74,6 +74,16 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
                     .filter(_ -> size != file.bytes());
         } catch (IOException e) {
             return Optional.of(BackupVerifier.unreadable(location(), e));
+        }
+    }
+
+    @Override
+    public Optional<Phrase> checkDescription() {
+        try (var input = new Download(store, snapshot(), false)) {
+            input.readAllBytes();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(BackupVerifier.unreadable(location() + "/" + Snapshot.CATALOG, e));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.backup.restic;
 
 import dev.pileus.model.internal.backup.store.BackupNames;
+import dev.pileus.model.internal.backup.store.StoreException;
+import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,11 +14,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The snapshots of Pileus in a repository at one moment, grouped into backups.
 final class ResticListing {
     private final List<Snapshot> snapshots;
     private final boolean whole;
+    private final @Nullable Phrase unread;
     private final Map<String, List<Snapshot>> runs;
 
     /// By name, the catalog of each backup, and the last snapshot of each run that has none.
@@ -25,9 +29,11 @@ final class ResticListing {
     /// Groups snapshots.
     ///
     /// @param whole false if restic has skipped a snapshot that it could not read
-    ResticListing(List<Snapshot> snapshots, boolean whole) {
+    /// @param unread why it has skipped one that need not be damaged
+    ResticListing(List<Snapshot> snapshots, boolean whole, @Nullable Phrase unread) {
         this.snapshots = snapshots.stream().sorted(Comparator.comparing(Snapshot::time)).toList();
         this.whole = whole;
+        this.unread = unread;
         runs =
                 this.snapshots.stream()
                         .collect(
@@ -62,7 +68,7 @@ final class ResticListing {
 
     ResticListing with(Snapshot added) {
         return new ResticListing(
-                Stream.concat(snapshots.stream(), Stream.of(added)).toList(), whole);
+                Stream.concat(snapshots.stream(), Stream.of(added)).toList(), whole, unread);
     }
 
     /// Returns the names, newest first.
@@ -91,6 +97,17 @@ final class ResticListing {
     /// Finds a snapshot of a run by the ID that it had at first, or by the beginning of that.
     Optional<Snapshot> find(String run, String original) {
         return run(run).stream().filter(one -> one.original().startsWith(original)).findFirst();
+    }
+
+    /// Finds likewise a snapshot whose absence is damage.
+    ///
+    /// @throws StoreException if restic may only have failed to read it
+    Optional<Snapshot> findNeeded(String run, String original) {
+        var found = find(run, original);
+        if (found.isEmpty() && unread != null) {
+            throw new StoreException(unread);
+        }
+        return found;
     }
 
     /// Returns the marks of damage of a catalog's backup.

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -37,6 +38,7 @@ final class ResticProcess implements AutoCloseable {
     /// How long restic may repeat a request without progress. By itself it takes 15 minutes.
     private static final Duration RETRYING = Duration.ofMinutes(2);
 
+    private static final String RETRY = "returned error, retrying";
     private static final int FEWEST_RETRIES = 3;
     private static final int KEPT_LINES = 40;
     private static final int LONGEST_DETAIL = 400;
@@ -186,10 +188,15 @@ final class ResticProcess implements AutoCloseable {
 
     private void onError(String line) {
         if (errors.size() == KEPT_LINES) {
-            errors.remove(KEPT_LINES / 2);
+            // Repeated requests must not displace the warning of a skipped snapshot.
+            errors.remove(
+                    IntStream.range(KEPT_LINES / 2, KEPT_LINES)
+                            .filter(at -> errors.get(at).contains(RETRY))
+                            .findFirst()
+                            .orElse(KEPT_LINES / 2));
         }
         errors.add(plain(line));
-        if (line.contains("returned error, retrying")) {
+        if (line.contains(RETRY)) {
             int count = retries.incrementAndGet();
             if (count == 1) {
                 retrying = Deadline.in(RETRYING);

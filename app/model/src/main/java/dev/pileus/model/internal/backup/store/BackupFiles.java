@@ -27,6 +27,11 @@ public interface BackupFiles {
     /// Returns the damage if a file is missing or lacks its recorded size. Does not read it.
     Optional<Phrase> checkSize(BackupAttachment file);
 
+    /// Returns the damage of stored files that [#open] serves from a cache.
+    default Optional<Phrase> checkDescription() {
+        return Optional.empty();
+    }
+
     /// Returns whether the backup carries the mark by which lists, retention and Health know of a
     /// failed verification without reading the archives.
     boolean isMarked();

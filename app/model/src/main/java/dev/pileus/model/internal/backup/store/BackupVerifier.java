@@ -39,15 +39,19 @@ public final class BackupVerifier {
     }
 
     private static List<Phrase> problems(StoredBackup current, LongConsumer progress) {
+        if (current.manifest().isEmpty()) {
+            return current.problems();
+        }
         var problems = new ArrayList<Phrase>();
+        current.files().checkDescription().ifPresent(problems::add);
         long read = 0;
-        for (var item : current.manifest().map(BackupVerifier::listed).orElse(List.of())) {
+        for (var item : listed(current.requireManifest())) {
             long before = read;
             verify(current.files(), item, done -> progress.accept(before + done))
                     .ifPresent(problems::add);
             read += item.bytes();
         }
-        return current.manifest().isEmpty() ? current.problems() : List.copyOf(problems);
+        return List.copyOf(problems);
     }
 
     /// Reads one archive, and returns its damage if it has any.

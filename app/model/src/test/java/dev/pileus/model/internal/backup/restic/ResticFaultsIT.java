@@ -56,6 +56,19 @@ class ResticFaultsIT {
         return ResticStore.of(repository.location(), directory, repository.variables());
     }
 
+    /// Returns variables with which a shell script runs before each restic.
+    private Map<String, String> wrapped(String script) throws IOException {
+        var bin = Files.createTempDirectory(directory, "bin");
+        var real = repository.restic().words().getFirst();
+        DurableFiles.write(
+                bin.resolve("restic"),
+                "#!/bin/sh\n" + script + "\nexec " + real + " \"$@\"\n",
+                "rwx------");
+        var variables = new HashMap<>(repository.variables());
+        variables.put("PATH", bin.toString());
+        return variables;
+    }
+
     private List<String> files() {
         return Json.mapper()
                 .readTree(repository.restic("snapshots", "--json", "--no-lock").output())
@@ -102,14 +115,7 @@ class ResticFaultsIT {
     @Test
     void theCutSnapshotOfAKilledProcessIsNoBackupAndTheNextRunRemovesIt() throws IOException {
         // Spares restic the SIGPIPE that could end it before it saves what it has got.
-        var bin = Files.createDirectory(directory.resolve("bin"));
-        var real = repository.restic().words().getFirst();
-        DurableFiles.write(
-                bin.resolve("restic"),
-                "#!/bin/sh\n[ $1 != backup ] || exec >/dev/null 2>&1\nexec " + real + " \"$@\"\n",
-                "rwx------");
-        var variables = new HashMap<>(repository.variables());
-        variables.put("PATH", bin.toString());
+        var variables = wrapped("[ $1 != backup ] || exec >/dev/null 2>&1");
         variables.put("CLASSPATH", System.getProperty("java.class.path"));
 
         var crash =
@@ -182,6 +188,51 @@ class ResticFaultsIT {
                 .asString()
                 .contains("restic check --read-data");
         assertThat(store().read(next.name()).state()).isEqualTo(StoredBackup.State.DAMAGED);
+    }
+
+    @Test
+    void noCacheHidesDamageFromAVerification() throws IOException {
+        var backup = write(store(), NOW);
+        assertThat(BackupVerifier.verify(backup, _ -> {})).isEmpty();
+        try (var indexes = Files.list(repository.folder().resolve("index"))) {
+            for (var index : indexes.toList()) {
+                ResticRepository.corrupt(index);
+            }
+        }
+
+        assertThat(BackupVerifier.verify(backup, _ -> {}))
+                .map(new Messages(Language.ENGLISH, Clock.systemUTC())::text)
+                .anyMatch(one -> one.contains("catalog.tar"))
+                .anyMatch(one -> one.contains("web.tar"));
+    }
+
+    @Test
+    void aSnapshotThatResticCouldNotFetchIsNotDamaged() throws IOException {
+        var name = write(store(), NOW).name();
+        // Each script stands for a restic that has given up after minutes of retries.
+        var skipping =
+                """
+                [ $1 != snapshots ] || {
+                  echo 'could not load snapshot 1: dial tcp: i/o timeout' >&2
+                  set -- "$@" --path /catalog.tar
+                }\
+                """;
+        var unfound =
+                """
+                [ $1 != dump ] || {
+                  echo 'Fatal: failed to find snapshot: dial tcp: i/o timeout' >&2
+                  exit 1
+                }\
+                """;
+        for (var script : List.of(skipping, unfound)) {
+            var store = ResticStore.of(repository.location(), directory, wrapped(script));
+
+            assertThatThrownBy(() -> BackupVerifier.verify(store.read(name), _ -> {}))
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("unreachable");
+        }
+
+        assertThat(store().read(name).isComplete()).isTrue();
     }
 
     @Test
