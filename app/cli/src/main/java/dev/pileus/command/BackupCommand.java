@@ -3,13 +3,14 @@ package dev.pileus.command;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pileus backup`: the commands for backups in a local folder.
+/// `pileus backup`: the commands for backups in a folder or restic repository.
 @Command(
         name = "backup",
         description =
-                "Backs up instances, volumes and their definitions into a folder, and restores them.",
+                "Backs up instances, volumes and their definitions into a folder or restic repository, and restores them.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
+            BackupInitCommand.class,
             BackupRunCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,

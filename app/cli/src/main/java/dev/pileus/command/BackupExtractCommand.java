@@ -140,7 +140,7 @@ final class BackupExtractCommand extends ConsoleCommand {
         var selection = BackupRestoreCommand.selection(project, instance, volume);
         var choice =
                 BackupChoice.of(
-                        backups.location(""),
+                        backups.location("", invocation),
                         invocation.directory(),
                         selection,
                         invocation.clock());

@@ -5,7 +5,6 @@ import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -29,9 +28,9 @@ final class BackupListCommand extends ConsoleCommand {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups")
-    Path from = Path.of("");
+            paramLabel = BackupLocationOptions.LABEL,
+            description = "the folder or repository of the backups")
+    String from = "";
 
     @Option(names = "--format", paramLabel = "text|json", description = "default: text")
     Format format = Format.TEXT;
@@ -41,7 +40,7 @@ final class BackupListCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupStores.of(from.toString(), invocation.directory());
+        var folder = BackupStores.of(from, invocation.directory());
         var backups =
                 id.isEmpty()
                         ? folder.list()
@@ -53,7 +52,7 @@ final class BackupListCommand extends ConsoleCommand {
             backups.forEach(backup -> describe(backup, entries.addObject(), messages));
             invocation.out().println(Printable.line(document.toString()));
         } else if (backups.isEmpty()) {
-            invocation.println(Phrase.of("backup.none", from.toString()));
+            invocation.println(Phrase.of("backup.none", from));
         } else if (id.isEmpty()) {
             var heads =
                     Stream.of("id", "state", "cluster", "scope", "archives", "size", "running")

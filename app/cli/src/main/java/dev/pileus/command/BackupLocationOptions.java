@@ -1,18 +1,22 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
-import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// The options that name the backups to restore or test, as a picocli mixin.
 final class BackupLocationOptions {
+    /// Labels an option that names a store. Its type is text, since Windows allows no colon in a
+    /// `Path`.
+    static final String LABEL = "DIR|restic:REPO";
+
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups, or of one backup")
-    Path from = Path.of("");
+            paramLabel = LABEL,
+            description = "the folder or repository of the backups, or the folder of one backup")
+    String from = "";
 
     @Option(
             names = "--backup",
@@ -24,10 +28,13 @@ final class BackupLocationOptions {
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            description = "whose backups to use, if DIR has those of several clusters")
+            description = "whose backups to use, if --from has those of several clusters")
     String cluster = "";
 
-    BackupLocation location(String defaultId) {
-        return new BackupLocation(from, id.orElse(defaultId), cluster);
+    BackupLocation location(String defaultId, Invocation invocation) {
+        return new BackupLocation(
+                BackupStores.of(from, invocation.directory()).location(),
+                id.orElse(defaultId),
+                cluster);
     }
 }

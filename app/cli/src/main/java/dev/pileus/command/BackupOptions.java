@@ -1,11 +1,12 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -23,7 +24,7 @@ final class BackupOptions {
     @Option(
             names = "--compression",
             paramLabel = "gzip|zstd|xz|none",
-            description = "default: gzip")
+            description = "default: gzip; only none for restic")
     String compression = "";
 
     @Mixin private final ConsistencyOptions consistency = new ConsistencyOptions();
@@ -40,13 +41,21 @@ final class BackupOptions {
                 || !consistency.value().equals(Consistency.DEFAULT);
     }
 
-    BackupSettings settings(Path to) {
-        if (to.toString().isEmpty()) {
+    BackupSettings settings(String to, Invocation invocation) {
+        if (to.isEmpty()) {
             throw new CommandFailure(Phrase.of("backup.folder.empty"), CommandFailure.USAGE);
+        }
+        if (ResticLocation.matches(to) && !compression.isEmpty() && !compression.equals("none")) {
+            throw new CommandFailure(
+                    Phrase.of("backup.compression.deduplicated", compression),
+                    CommandFailure.USAGE);
         }
         try {
             return new BackupSettings(
-                    to, new BackupScope(projects, names), compression, consistency.value());
+                    BackupStores.of(to, invocation.directory()).location(),
+                    new BackupScope(projects, names),
+                    compression,
+                    consistency.value());
         } catch (FailedException wrong) {
             throw new CommandFailure(wrong.words(), CommandFailure.USAGE);
         }

@@ -7,7 +7,6 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +29,9 @@ final class BackupPruneCommand extends ConsoleCommand {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups")
-    Path from = Path.of("");
+            paramLabel = BackupLocationOptions.LABEL,
+            description = "the folder or repository of the backups")
+    String from = "";
 
     @Option(
             names = "--cluster",
@@ -47,10 +46,10 @@ final class BackupPruneCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        if (keep.policy().keepsAll() || from.toString().isEmpty()) {
+        if (keep.policy().keepsAll() || from.isEmpty()) {
             throw new CommandFailure(Phrase.of("retention.cli.noPolicy"), CommandFailure.USAGE);
         }
-        var folder = BackupStores.of(from.toString(), invocation.directory());
+        var folder = BackupStores.of(from, invocation.directory());
         var owners = new BackupOwners(new BackupJournals(invocation.directory()));
         var chosen = chosen(folder.stream(), owners);
         var retention =

@@ -2,10 +2,9 @@ package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupRequest;
+import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.run.BackupSettings;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,9 +23,10 @@ final class BackupRunCommand extends ConsoleCommand {
     @Option(
             names = "--to",
             required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups; its parent must exist")
-    Path to = Path.of("");
+            paramLabel = BackupLocationOptions.LABEL,
+            description =
+                    "a folder, whose parent must exist, or a repository that backup init has created")
+    String to = "";
 
     @Mixin private final BackupOptions content = new BackupOptions();
     @Mixin private final RetentionOptions keep = new RetentionOptions();
@@ -49,7 +49,7 @@ final class BackupRunCommand extends ConsoleCommand {
         if (afresh && dryRun) {
             throw new CommandFailure(Phrase.of("backupjob.cli.afresh"), CommandFailure.USAGE);
         }
-        var request = new BackupRequest(content.settings(to), keep.policy());
+        var request = new BackupRequest(content.settings(to, invocation), keep.policy());
         var run = new BackupExecution(invocation, request);
         try (var cluster = open(request.settings(), invocation)) {
             if (output.isGiven()) {
@@ -63,14 +63,12 @@ final class BackupRunCommand extends ConsoleCommand {
                 return run.dryRun(cluster);
             }
             var journal = run.job(cluster).journal();
+            var store = run.job(cluster).store(to);
             if (afresh) {
-                journal.startAfresh(new BackupFolder(to));
+                journal.startAfresh(store);
             }
             return BackupExecution.recorded(
-                    journal.begin(
-                            new BackupFolder(to),
-                            request.settings().scope(),
-                            invocation.clock().instant()),
+                    journal.begin(store, request.settings().scope(), invocation.clock().instant()),
                     recorder -> run.take(cluster, recorder));
         }
     }
@@ -84,7 +82,7 @@ final class BackupRunCommand extends ConsoleCommand {
                         .find(connect.resolve(invocation))
                         .ifPresent(journal ->
                                 journal.recordFailure(
-                                        new BackupFolder(to),
+                                        BackupStores.of(to, invocation.directory()),
                                         settings.scope(),
                                         failure.words(),
                                         invocation.clock().instant()));

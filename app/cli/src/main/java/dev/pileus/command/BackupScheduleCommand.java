@@ -4,9 +4,9 @@ import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupSchedule;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +27,16 @@ final class BackupScheduleCommand extends ConsoleCommand {
 
     @Option(
             names = "--to",
-            paramLabel = "DIR",
-            description = "the folder of the backups, which must exist")
-    @Nullable Path to;
+            paramLabel = BackupLocationOptions.LABEL,
+            description = "the folder or repository of the backups, which must exist")
+    @Nullable String to;
 
     @Option(
             names = "--test",
-            paramLabel = "DIR",
+            paramLabel = BackupLocationOptions.LABEL,
             description =
-                    "instead, schedule backup test of this folder on the cluster; its options and names follow --")
-    @Nullable Path test;
+                    "instead, schedule backup test of these backups on the cluster; its options and names follow --")
+    @Nullable String test;
 
     @Option(
             names = "--name",
@@ -67,7 +67,7 @@ final class BackupScheduleCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var wanted = wanted();
+        var wanted = wanted(invocation);
         var chosen = Optional.ofNullable(name);
         try (var cluster = connect.open(invocation)) {
             var job =
@@ -96,7 +96,7 @@ final class BackupScheduleCommand extends ConsoleCommand {
         }
     }
 
-    private Optional<BackupSetup> wanted() {
+    private Optional<BackupSetup> wanted(Invocation invocation) {
         boolean detailed =
                 at != null || on != null || content.isGiven() || !keep.policy().keepsAll();
         if (name != null && !BackupSetup.isName(name)) {
@@ -116,21 +116,26 @@ final class BackupScheduleCommand extends ConsoleCommand {
                                                 CommandFailure.USAGE));
         var schedule = new BackupSchedule(time, Optional.ofNullable(on));
         if (test != null) {
-            requireNoBackupOptions(test);
-            var setup = BackupSetup.ofTest(test, content.names, schedule);
+            var settings = content.settings(test, invocation);
+            requireNoBackupOptions(settings);
+            var setup = BackupSetup.ofTest(settings.folder(), content.names, schedule);
             var _ = new ScheduledProof(setup);
             return Optional.of(setup);
         }
         return Optional.ofNullable(to)
-                .map(folder -> BackupSetup.of(content.settings(folder), keep.policy(), schedule));
+                .map(folder ->
+                        BackupSetup.of(
+                                content.settings(folder, invocation), keep.policy(), schedule));
     }
 
-    private void requireNoBackupOptions(Path folder) {
-        var plain = new BackupSettings(folder, new BackupScope(List.of(), content.names), "");
-        if (to != null
-                || afresh
-                || !keep.policy().keepsAll()
-                || !content.settings(folder).equals(plain)) {
+    private void requireNoBackupOptions(BackupSettings settings) {
+        var plain =
+                new BackupSettings(
+                        settings.folder(),
+                        new BackupScope(List.of(), content.names),
+                        "",
+                        Consistency.DEFAULT);
+        if (to != null || afresh || !keep.policy().keepsAll() || !settings.equals(plain)) {
             throw new CommandFailure(Phrase.of("backupjob.cli.test.options"), CommandFailure.USAGE);
         }
     }

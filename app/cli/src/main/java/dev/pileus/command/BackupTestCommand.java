@@ -68,7 +68,7 @@ final class BackupTestCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
-        var proof = new BackupProof(backups.location("latest"), request());
+        var proof = new BackupProof(backups.location("latest", invocation), request());
         // Reports the faults of the folder before it connects.
         var _ =
                 BackupChoice.of(

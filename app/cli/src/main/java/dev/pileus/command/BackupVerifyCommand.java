@@ -6,7 +6,6 @@ import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,16 +23,16 @@ final class BackupVerifyCommand extends ConsoleCommand {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "DIR",
-            description = "the folder of the backups")
-    Path from = Path.of("");
+            paramLabel = BackupLocationOptions.LABEL,
+            description = "the folder or repository of the backups")
+    String from = "";
 
     @Parameters(paramLabel = "ID", description = "only these backups; latest is the newest")
     List<String> ids = new ArrayList<>();
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupStores.of(from.toString(), invocation.directory());
+        var folder = BackupStores.of(from, invocation.directory());
         var backups =
                 ids.isEmpty()
                         ? folder.list()
@@ -41,7 +40,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
                                 .map(id -> folder.read(id, invocation.clock().instant()))
                                 .toList();
         if (backups.isEmpty()) {
-            throw new CommandFailure(Phrase.of("backup.none", from.toString()));
+            throw new CommandFailure(Phrase.of("backup.none", from));
         }
         long failed = backups.stream().filter(backup -> !verify(backup, invocation)).count();
         if (failed > 0) {

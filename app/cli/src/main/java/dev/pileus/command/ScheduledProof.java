@@ -23,7 +23,7 @@ final class ScheduledProof {
     ///
     /// @throws CommandFailure if `backup test` would refuse them
     ScheduledProof(BackupSetup setup) {
-        var words = new ArrayList<>(List.of("--from=" + setup.path()));
+        var words = new ArrayList<>(List.of("--from=" + setup.folder()));
         words.addAll(setup.test().orElseThrow());
         try {
             var parsed = line.parseArgs(words.toArray(String[]::new));

@@ -153,6 +153,7 @@ public final class ShellCompletion {
     }
 
     private static boolean isPath(ArgSpec argument) {
-        return argument.type() == Path.class;
+        return argument.type() == Path.class
+                || argument.paramLabel().equals(BackupLocationOptions.LABEL);
     }
 }

@@ -35,7 +35,13 @@ class BackupFoldersIT {
             window.click("#help-close");
 
             backups.openIn(window);
-            window.awaitSaid("The folder cannot be read");
+            window.awaitSaid("There is no folder");
+            Files.createDirectory(backups.folder());
+            window.click("#wizard-next");
+            window.awaitSaid("No backups here");
+            Files.delete(backups.folder());
+            window.click("#backups-again");
+            window.awaitSaid("The backups cannot be read");
             backups.writeEachState();
             window.click("#backups-again");
             window.awaitSaid("node6");

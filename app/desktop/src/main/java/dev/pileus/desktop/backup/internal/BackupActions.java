@@ -18,7 +18,6 @@ import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -114,9 +113,7 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
     }
 
     private String suggestedFolder() {
-        return setup().map(BackupSetup::folder)
-                .or(() -> browser.folder().map(Path::toString))
-                .orElse("");
+        return setup().map(BackupSetup::folder).or(browser::folder).orElse("");
     }
 
     private void backUpNow() {
@@ -157,8 +154,8 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                         .flatMap(one -> one.setup().stream())
                         .filter(one -> !one.isTest())
                         .toList();
-        context.open(_ ->
-                new BackupSetupWorkflow(context, job, existing, suggestedFolder(), browser::list));
+        context.open(
+                _ -> new BackupSetupWorkflow(context, job, existing, suggestedFolder(), browser));
     }
 
     private void prune() {
@@ -183,6 +180,7 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                 close ->
                         new BackupFolderWorkflow(
                                 context.tasks(),
+                                job.configuration(),
                                 folder -> {
                                     close.run();
                                     browser.list(folder);

@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupWatch;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
@@ -16,6 +17,7 @@ import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +32,12 @@ final class BackupBrowser {
     private final ClusterContext context;
     private final Path configuration;
     private final InstantSource time;
+    private final BackupJob job;
+    private final ObjectProperty<Map<String, Boolean>> enabled =
+            new SimpleObjectProperty<>(Map.of());
     private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
     private final Map<String, List<Phrase>> damage = new ConcurrentHashMap<>();
-    private Optional<Path> folder = Optional.empty();
+    private Optional<String> folder = Optional.empty();
     private Optional<BackupSummary> opened = Optional.empty();
     private Lifetime reading = new Lifetime();
     private boolean visible;
@@ -42,7 +47,7 @@ final class BackupBrowser {
         record NoFolder() implements Shown {}
 
         /// Names the folder, so that turning to another one is a change.
-        record Reading(Path folder) implements Shown {}
+        record Reading(String folder) implements Shown {}
 
         record Unreadable(Phrase reason) implements Shown {}
 
@@ -55,17 +60,23 @@ final class BackupBrowser {
         record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
     }
 
-    BackupBrowser(ClusterContext context, Path configuration, InstantSource time) {
-        this.time = time;
+    BackupBrowser(ClusterContext context, BackupJob job) {
+        this.job = job;
+        this.time = job.clock();
         this.context = context;
-        this.configuration = configuration;
+        this.configuration = job.configuration();
     }
 
     ObservableValue<Shown> shown() {
         return shown;
     }
 
-    Optional<Path> folder() {
+    /// Returns by name whether each schedule is enabled; lacks those that have not been asked for.
+    ObservableValue<Map<String, Boolean>> enabled() {
+        return enabled;
+    }
+
+    Optional<String> folder() {
         return folder;
     }
 
@@ -83,7 +94,7 @@ final class BackupBrowser {
     }
 
     /// Shows the backups in a folder.
-    void list(Path other) {
+    void list(String other) {
         folder = Optional.of(other);
         turnTo(Optional.empty());
     }
@@ -118,17 +129,33 @@ final class BackupBrowser {
     void read() {
         reading.close();
         if (visible && folder.isPresent()) {
-            var source = BackupStores.of(folder.get().toString(), configuration);
+            var location = folder.get();
             var wanted = opened;
             reading = context.lifetime().child();
+            context.tasks()
+                    .start(
+                            "ask the scheduler",
+                            reading,
+                            this::askScheduler,
+                            enabled::set,
+                            _ -> enabled.set(Map.of()));
             context.tasks()
                     .<Shown>start(
                             "read backups",
                             reading,
-                            () -> load(source, wanted),
+                            () -> load(BackupStores.of(location, configuration), wanted),
                             shown::set,
                             failure -> shown.set(new Shown.Unreadable(ErrorTexts.of(failure))));
         }
+    }
+
+    private Map<String, Boolean> askScheduler() throws InterruptedException {
+        var states = new HashMap<String, Boolean>();
+        for (var schedule : job.journal().schedules()) {
+            var name = schedule.setup().name();
+            states.put(name, job.systemJob(name).isEnabled());
+        }
+        return states;
     }
 
     private void turnTo(Optional<BackupSummary> backup) {

@@ -5,32 +5,37 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 
-/// Asks for a folder whose backups are to be shown.
+/// Asks for a folder or repository whose backups are to be shown.
 final class BackupFolderWorkflow extends FormWorkflow {
-    private final FolderInput folder = new FolderInput("");
-    private final Consumer<Path> finished;
+    private final StoreInput store;
+    private final Consumer<String> finished;
 
-    BackupFolderWorkflow(Tasks tasks, Consumer<Path> finished) {
+    BackupFolderWorkflow(Tasks tasks, Path configuration, Consumer<String> finished) {
         super(tasks, Phrase.of("backups.folder.title"), Phrase.of("backups.open"));
         this.finished = finished;
-        watch(List.of(folder.text()));
+        store = new StoreInput(configuration, StoreInput.Purpose.READ, "");
+        watch(store.inputs());
     }
 
     @Override
     protected void fill(Form form) {
-        folder.addTo(form, "backups.folder.source");
+        store.addTo(form);
     }
 
     @Override
     protected boolean isComplete() {
-        return folder.path().isPresent();
+        return store.isComplete();
     }
 
     @Override
     protected void finish() {
-        finished.accept(folder.path().orElseThrow());
+        store.check(this::await, this::fail, finished);
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return WizardError.refused(failure);
     }
 }

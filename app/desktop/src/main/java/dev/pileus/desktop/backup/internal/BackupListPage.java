@@ -7,7 +7,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
-import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -15,7 +15,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Insets;
@@ -39,6 +38,7 @@ final class BackupListPage {
     private final Button test;
     private final VBox status = new VBox(10);
     private final Label folder = Widgets.label("", "mono", "quiet-text", "excerpt");
+    private final Label summary = Widgets.label("", "quiet-text", "excerpt");
     private final Button own;
     private final Node invitation;
     private final VBox list;
@@ -72,20 +72,22 @@ final class BackupListPage {
         list = new VBox(8, copies.node(), folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
         root = new VBox(14, heading(), status, invitation);
-        shown.follow(
-                context.cluster()
-                        .image()
-                        .map(image ->
-                                BackupStatus.of(image)
-                                        .map(known ->
-                                                BackupOverview.of(
-                                                        known, messages.moments().now()))),
-                overview -> {
-                    status.getChildren()
-                            .setAll(overview.map(one -> one.nodes(messages)).orElse(List.of()));
-                    Widgets.show(status, !status.getChildren().isEmpty());
-                    showFolder();
-                });
+        shown.follow(context.cluster().image().map(_ -> overview()), this::showOverview);
+        shown.follow(browser.enabled(), _ -> showOverview(overview()));
+    }
+
+    private Optional<BackupOverview> overview() {
+        return BackupStatus.of(context.image())
+                .map(known ->
+                        BackupOverview.of(
+                                known, browser.enabled().getValue(), messages.moments().now()));
+    }
+
+    private void showOverview(Optional<BackupOverview> overview) {
+        status.getChildren().setAll(overview.map(one -> one.nodes(messages)).orElse(List.of()));
+        Widgets.show(status, !status.getChildren().isEmpty());
+        summary.setText(overview.map(one -> one.summary(messages)).orElse(""));
+        showFolder();
     }
 
     /// Shows a state of the folder, and returns the page.
@@ -141,10 +143,12 @@ final class BackupListPage {
     }
 
     private Node heading() {
+        summary.setId("backups-summary");
+        Widgets.stretch(summary);
         return Widgets.row(
                 10,
                 Widgets.label(messages.text("backups.title"), "view-title"),
-                Widgets.gap(),
+                summary,
                 button("backups-guide", "backups.do.guide", "link"),
                 button("backups-setup", "backups.do.setup"),
                 test,
@@ -166,14 +170,14 @@ final class BackupListPage {
     }
 
     private void showFolder() {
-        folder.setText(browser.folder().map(Path::toString).orElse(""));
+        folder.setText(browser.folder().orElse(""));
         Widgets.show(own, ownFolder().isPresent() && !ownFolder().equals(browser.folder()));
     }
 
-    private Optional<Path> ownFolder() {
+    private Optional<String> ownFolder() {
         return BackupStatus.of(context.image())
                 .flatMap(BackupStatus::setup)
-                .flatMap(setup -> TypedPath.parse(setup.folder()));
+                .map(BackupSetup::folder);
     }
 
     private Node invitation() {

@@ -11,6 +11,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -18,12 +19,16 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// The cards and warnings above the list of backups. It is drawn again only if it differs.
-record BackupOverview(List<Card> cards, List<Remark> warnings) {
+///
+/// @param location where the backups go; empty without a set-up
+/// @param added the bytes that the last backup has added there; 0 if unknown
+record BackupOverview(List<Card> cards, List<Remark> warnings, String location, long added) {
 
     /// A fact under a small heading.
     record Card(String titleKey, Tone tone, Phrase fact, Phrase detail) {}
 
-    static BackupOverview of(BackupStatus status, Instant now) {
+    static BackupOverview of(BackupStatus status, Map<String, Boolean> enabled, Instant now) {
+        var location = status.setup().map(BackupSetup::folder).orElse("");
         var failure =
                 status.failure()
                         .map(run ->
@@ -42,17 +47,23 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                         .map(setup ->
                                 List.of(
                                         last(status, now),
-                                        schedule(status, setup),
+                                        schedule(status, setup, enabled),
                                         retention(setup)))
                         .orElse(List.of()),
                 Stream.concat(
                                 Stream.of(fault, replaced, failure).flatMap(Optional::stream),
-                                status.further().stream().map(one -> further(one, now)))
-                        .toList());
+                                status.further().stream().map(one -> further(one, enabled, now)))
+                        .toList(),
+                location,
+                status.runs().stream()
+                        .filter(run -> run.folder().equals(location) && !run.backup().isEmpty())
+                        .findFirst()
+                        .map(RecordedRun::added)
+                        .orElse(0L));
     }
 
     /// Describes a schedule other than the one on the cards.
-    private static Remark further(BackupStatus status, Instant now) {
+    private static Remark further(BackupStatus status, Map<String, Boolean> enabled, Instant now) {
         var setup = status.setup().orElseThrow();
         boolean current = setup.isTest() || last(status, now).tone() == Tone.OK;
         return new Remark(
@@ -61,7 +72,7 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                 new Phrase.Joined(
                         " ",
                         Stream.concat(
-                                        Stream.of(schedule(status, setup).detail()),
+                                        Stream.of(schedule(status, setup, enabled).detail()),
                                         status.failure().map(RecordedRun::reason).stream())
                                 .toList()));
     }
@@ -83,18 +94,28 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                                 Phrase.verbatim("")));
     }
 
-    private static Card schedule(BackupStatus status, BackupSetup setup) {
-        return new Card(
-                "backups.schedule",
-                Tone.NEUTRAL,
-                Phrase.of("backups.schedule.due", setup.schedule().words()),
+    private static Card schedule(
+            BackupStatus status, BackupSetup setup, Map<String, Boolean> enabled) {
+        var state = Optional.ofNullable(enabled.get(setup.name()));
+        Phrase last =
                 status.lastScheduled()
                         .map(run ->
                                 Phrase.of(
                                         "backups.schedule.ran",
                                         new Phrase.FullMoment(run.startedAt()),
                                         run.result().words()))
-                        .orElseGet(() -> Phrase.of("backups.schedule.never")));
+                        .orElseGet(() -> Phrase.of("backups.schedule.never"));
+        return new Card(
+                "backups.schedule",
+                state.map(on -> on ? Tone.OK : Tone.CAUTION).orElse(Tone.NEUTRAL),
+                Phrase.of("backups.schedule.due", setup.schedule().words()),
+                state.<Phrase>map(on ->
+                                Phrase.of(
+                                        on
+                                                ? "backups.schedule.enabled"
+                                                : "backups.schedule.disabled",
+                                        last))
+                        .orElse(last));
     }
 
     private static Card retention(BackupSetup setup) {
@@ -103,6 +124,13 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
                 Tone.NEUTRAL,
                 Phrase.of("backups.takes", setup.scope().words()),
                 Phrase.of("backups.keeps", setup.retention().words()));
+    }
+
+    String summary(Messages messages) {
+        return added == 0
+                ? location
+                : messages.text(
+                        Phrase.of("backups.added", location, messages.quantities().bytes(added)));
     }
 
     List<Node> nodes(Messages messages) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.backup.internal;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
@@ -13,16 +14,13 @@ import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.ScheduleInstructions;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -31,7 +29,7 @@ import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 
-/// Sets up scheduled backups, or ends them, and shows the commands for the system's scheduler.
+/// Sets up scheduled backups, or ends them, and enables the job of the system's scheduler.
 final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page> {
     private static final Phrase TARGET = Phrase.of("backups.setup.target");
     private static final Phrase TIMES = Phrase.of("backups.setup.times");
@@ -40,8 +38,8 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     private final BackupJob job;
     private final ClusterContext context;
     private final List<BackupSetup> existing;
-    private final Consumer<Path> saved;
-    private final FolderInput folder;
+    private final BackupBrowser browser;
+    private final StoreInput store;
 
     /// The name of the schedule that is changed; empty for a new one.
     private final ObjectProperty<String> chosen = new SimpleObjectProperty<>("");
@@ -61,9 +59,10 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
 
         record Target() implements Page {}
 
-        record Times() implements Page {}
+        record Times(String location) implements Page {}
 
-        record Written(ScheduleInstructions instructions) implements Page {}
+        record Written(String name, ScheduleInstructions instructions, boolean enabled)
+                implements Page {}
 
         record Removed(List<String> commands) implements Page {}
     }
@@ -71,21 +70,22 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     /// Creates the wizard, which first asks which schedule is meant if there is one.
     ///
     /// @param existing the cluster's schedules of backups
-    /// @param saved receives the folder of the new set-up
+    /// @param browser shows the store of the new set-up
     BackupSetupWorkflow(
             ClusterContext context,
             BackupJob job,
             List<BackupSetup> existing,
             String suggestedFolder,
-            Consumer<Path> saved) {
+            BackupBrowser browser) {
         super(context.tasks(), existing.isEmpty() ? new Page.Target() : new Page.Choose());
         this.context = context;
         this.job = job;
         this.existing = existing;
-        this.saved = saved;
-        folder = new FolderInput(suggestedFolder);
+        this.browser = browser;
+        store = new StoreInput(job.configuration(), StoreInput.Purpose.SCHEDULE, suggestedFolder);
         chosen.set(existing.stream().map(BackupSetup::name).findFirst().orElse(""));
-        watch(List.of(chosen, folder.text(), compression, time, day));
+        watch(List.of(chosen, compression, time, day));
+        watch(store.inputs());
         load();
     }
 
@@ -97,7 +97,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
     private void load() {
         var current = current();
         if (!existing.isEmpty()) {
-            folder.text().set(current.map(BackupSetup::folder).orElse(""));
+            store.set(current.map(BackupSetup::folder).orElse(""));
         }
         scope =
                 new ScopeInputs(
@@ -143,14 +143,22 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
         switch (page) {
             case Page.Choose _ -> fillChoice(form);
             case Page.Target _ -> {
-                folder.addTo(form, "backups.folder.target");
+                store.addTo(form);
                 scope.addTo(form);
-                form.section(Phrase.of("backups.compression"))
-                        .select("backup-compression", compression, BackupSettings.COMPRESSIONS);
+                var compressions =
+                        form.part()
+                                .section(Phrase.of("backups.compression"))
+                                .select(
+                                        "backup-compression",
+                                        compression,
+                                        BackupSettings.COMPRESSIONS);
+                shown.follow(
+                        store.isRestic(), restic -> Widgets.show(compressions.node(), !restic));
+                form.block(compressions.node());
                 consistency.addTo(form);
             }
             case Page.Times _ -> fillTimes(form);
-            case Page.Written(var instructions) -> fillInstructions(form, instructions);
+            case Page.Written written -> fillInstructions(form, written);
             case Page.Removed(var commands) ->
                     form.heading(
                                     Phrase.of("backups.setup.removed"),
@@ -201,10 +209,16 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
         retention.addTo(form);
     }
 
-    private static void fillInstructions(Form form, ScheduleInstructions instructions) {
-        var messages = form.messages();
-        form.heading(Phrase.of("backups.setup.written"), Phrase.of("backups.setup.written.detail"))
-                .add(CopyBox.of(messages, String.join("\n", instructions.enable())));
+    private static void fillInstructions(Form form, Page.Written page) {
+        var instructions = page.instructions();
+        if (page.enabled()) {
+            form.heading(
+                    Phrase.of("backups.setup.enabled"), Phrase.of("backups.setup.enabled.detail"));
+        } else {
+            form.heading(
+                    Phrase.of("backups.setup.written"), Phrase.of("backups.setup.written.detail"));
+            form.add(CopyBox.of(form.messages(), String.join("\n", instructions.enable())));
+        }
         instructions
                 .cautions()
                 .forEach(one -> form.note(() -> new Note(one.tone(), one.sentences())));
@@ -221,10 +235,13 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
 
     @Override
     protected Optional<Phrase> nextTitle(Page page) {
-        return Optional.of(
-                        Phrase.of(
-                                page instanceof Page.Times ? "backups.setup.save" : "backups.next"))
-                .filter(_ -> !isEnd(page));
+        return switch (page) {
+            case Page.Choose _, Page.Target _ -> Optional.of(Phrase.of("backups.next"));
+            case Page.Times _ -> Optional.of(Phrase.of("backups.setup.save"));
+            case Page.Written written when !written.enabled() ->
+                    Optional.of(Phrase.of("backups.setup.enable"));
+            case Page.Written _, Page.Removed _ -> Optional.empty();
+        };
     }
 
     @Override
@@ -232,11 +249,12 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
         return switch (page) {
             case Page.Choose _ -> true;
             case Page.Target _ ->
-                    folder.path().isPresent()
+                    store.isComplete()
                             && scope.scope().isPresent()
                             && consistency.value().isPresent();
             case Page.Times _ -> schedule().isPresent() && retention.policy().isPresent();
-            case Page.Written _, Page.Removed _ -> false;
+            case Page.Written written -> !written.enabled();
+            case Page.Removed _ -> false;
         };
     }
 
@@ -247,44 +265,60 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                 load();
                 show(new Page.Target());
             }
-            case Page.Target _ -> show(new Page.Times());
-            default -> {
-                var path = folder.path().orElseThrow();
+            case Page.Target _ ->
+                    store.check(
+                            this::await, this::fail, location -> show(new Page.Times(location)));
+            case Page.Written written -> enable(written);
+            case Page.Removed _ -> {}
+            case Page.Times(var location) -> {
                 await(
                         Phrase.of("backups.setup.saving"),
-                        () -> job.journal().hasLostBackups(new BackupFolder(path)),
+                        () -> job.journal().hasLostBackups(job.store(location)),
                         lost -> {
                             if (lost) {
-                                askToStartAfresh(path);
+                                askToStartAfresh(location);
                             } else {
-                                save(false);
+                                save(location, false);
                             }
                         });
             }
         }
     }
 
-    private void askToStartAfresh(Path path) {
+    private void enable(Page.Written page) {
+        await(
+                Phrase.of("backups.setup.enabling"),
+                () -> {
+                    job.systemJob(page.name()).enable();
+                    return new Page.Written(page.name(), page.instructions(), true);
+                },
+                enabled -> {
+                    browser.read();
+                    show(enabled);
+                });
+    }
+
+    private void askToStartAfresh(String location) {
         fail(
                 new WizardError(
-                        Phrase.of("backupjob.wizard.lost", path.toString()),
+                        Phrase.of("backupjob.wizard.lost", location),
                         Phrase.verbatim(""),
                         Phrase.of("backupjob.wizard.lost.detail"),
                         Optional.of(
                                 new WizardError.Remedy(
                                         Phrase.of("backupjob.wizard.afresh"),
-                                        () -> save(true),
+                                        () -> save(location, true),
                                         true))));
     }
 
-    private void save(boolean afresh) {
+    private void save(String location, boolean afresh) {
         var name = current().map(BackupSetup::name);
         var setup =
                 BackupSetup.of(
                         new BackupSettings(
-                                folder.path().orElseThrow(),
+                                location,
                                 scope.scope().orElseThrow(),
-                                compression.get(),
+                                store.isRestic().get() ? "" : compression.get(),
                                 consistency.value().orElseThrow()),
                         retention.policy().orElseThrow(),
                         schedule().orElseThrow());
@@ -295,12 +329,13 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                     if (afresh) {
                         journal.startAfresh(job.store(setup.folder()));
                     }
-                    return job.schedule(
-                            setup.named(name.orElseGet(() -> journal.freeName(setup.name()))));
+                    var chosenName = name.orElseGet(() -> journal.freeName(setup.name()));
+                    return new Page.Written(
+                            chosenName, job.schedule(setup.named(chosenName)), false);
                 },
-                instructions -> {
-                    saved.accept(setup.path());
-                    show(new Page.Written(instructions));
+                written -> {
+                    browser.list(location);
+                    show(written);
                 });
     }
 

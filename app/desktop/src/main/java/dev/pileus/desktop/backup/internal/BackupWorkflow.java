@@ -13,14 +13,13 @@ import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
-import java.util.List;
 import java.util.function.Consumer;
 
-/// Asks for the folder, scope and consistency of a single backup, which deletes no older one.
+/// Asks for the store, scope and consistency of a single backup, which deletes no older one.
 final class BackupWorkflow extends FormWorkflow {
     private final ClusterContext context;
     private final BackupJob job;
-    private final FolderInput folder;
+    private final StoreInput store;
     private final ScopeInputs scope;
     private final ConsistencyInputs consistency;
     private final Consumer<Proposal> finished;
@@ -35,34 +34,36 @@ final class BackupWorkflow extends FormWorkflow {
         super(context.tasks(), Phrase.of("backups.run.title"), Phrase.of("wizard.plan"));
         this.context = context;
         this.job = job;
-        this.folder = new FolderInput(folder);
+        store = new StoreInput(job.configuration(), StoreInput.Purpose.WRITE, folder);
         this.scope = new ScopeInputs(scope, context.image());
         this.consistency = new ConsistencyInputs(consistency);
         this.finished = finished;
-        watch(List.of(this.folder.text()));
+        watch(store.inputs());
         watch(this.scope.inputs());
         watch(this.consistency.inputs());
     }
 
     @Override
     protected void fill(Form form) {
-        folder.addTo(form, "backups.folder.target");
+        store.addTo(form);
         scope.addTo(form);
         consistency.addTo(form);
     }
 
     @Override
     protected boolean isComplete() {
-        return folder.path().isPresent()
-                && scope.scope().isPresent()
-                && consistency.value().isPresent();
+        return store.isComplete() && scope.scope().isPresent() && consistency.value().isPresent();
     }
 
     @Override
     protected void finish() {
+        store.check(this::await, this::fail, this::plan);
+    }
+
+    private void plan(String location) {
         var settings =
                 new BackupSettings(
-                        folder.path().orElseThrow(),
+                        location,
                         scope.scope().orElseThrow(),
                         "",
                         consistency.value().orElseThrow());

@@ -5,7 +5,6 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
@@ -31,7 +30,7 @@ public final class BackupsView {
     public BackupsView(ClusterContext context) {
         this.context = context;
         var job = BackupJob.of(context.plans().sources());
-        browser = new BackupBrowser(context, job.configuration(), job.clock());
+        browser = new BackupBrowser(context, job);
         verification = new BackupVerification(context, browser);
         actions = new BackupActions(context, browser, job);
     }
@@ -65,7 +64,6 @@ public final class BackupsView {
                 .map(BackupSetup::folder)
                 .or(() -> status.runs().stream().map(RecordedRun::folder).findFirst())
                 .filter(_ -> browser.folder().isEmpty())
-                .flatMap(TypedPath::parse)
                 .ifPresentOrElse(browser::list, browser::read);
     }
 

@@ -8,19 +8,18 @@ import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.text.Phrase;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// Asks how many backups to keep. The plan that follows is the preview.
 final class PruneWorkflow extends FormWorkflow {
     private final ClusterContext context;
-    private final Path folder;
+    private final String folder;
     private final RetentionInputs retention;
     private final Consumer<Proposal> finished;
 
     PruneWorkflow(
             ClusterContext context,
-            Path folder,
+            String folder,
             RetentionInputs retention,
             Consumer<Proposal> finished) {
         super(context.tasks(), Phrase.of("backups.prune.title"), Phrase.of("wizard.plan"));
@@ -33,7 +32,7 @@ final class PruneWorkflow extends FormWorkflow {
 
     @Override
     protected void fill(Form form) {
-        retention.addTo(form.explanation(Phrase.of("backups.prune.detail", folder.toString())));
+        retention.addTo(form.explanation(Phrase.of("backups.prune.detail", folder)));
     }
 
     @Override

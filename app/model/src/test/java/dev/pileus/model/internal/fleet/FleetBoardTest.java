@@ -151,7 +151,8 @@ class FleetBoardTest {
                         "",
                         RecordedRun.Result.COMPLETE,
                         "id",
-                        Map.of());
+                        Map.of(),
+                        0);
 
         assertThat(backup(Optional.of(run))).contains("9 days ago (a selection)");
         assertThat(backup(Optional.empty())).contains("none");

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -68,9 +69,19 @@ public final class BackupAge {
         if (!held.isEmpty()) {
             var oldest = Collections.min(held.values());
             boolean byName = held.keySet().stream().anyMatch(BackupAge::isKnownByNameOnly);
+            // Looking into a repository would need its password.
+            var unseen =
+                    status.runs().stream()
+                            .filter(run -> held.containsValue(run.startedAt()))
+                            .map(RecordedRun::folder)
+                            .filter(ResticLocation::matches)
+                            .findFirst();
+            var limit = Phrase.of(byName ? "backupjob.plan.byName" : limit(destroyed.getFirst()));
             remarks.add(
                     new Remark(
-                            byName || status.isOld(oldest, now) ? Tone.CAUTION : Tone.NEUTRAL,
+                            byName || unseen.isPresent() || status.isOld(oldest, now)
+                                    ? Tone.CAUTION
+                                    : Tone.NEUTRAL,
                             Phrase.of(
                                     oldest.equals(Collections.max(held.values()))
                                             ? "backupjob.plan.age"
@@ -78,10 +89,15 @@ public final class BackupAge {
                                     DataIdentity.names(List.copyOf(held.keySet())),
                                     BackupStatus.age(oldest, now),
                                     new Phrase.FullMoment(oldest)),
-                            Phrase.of(
-                                    byName
-                                            ? "backupjob.plan.byName"
-                                            : limit(destroyed.getFirst()))));
+                            unseen.<Phrase>map(place ->
+                                            new Phrase.Joined(
+                                                    " ",
+                                                    List.of(
+                                                            limit,
+                                                            Phrase.of(
+                                                                    "backupjob.plan.unseen",
+                                                                    place))))
+                                    .orElse(limit)));
         }
         return remarks;
     }

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.remotes.ClientEnvironment;
+import dev.pileus.client.remotes.ClientEnvironment.OperatingSystem;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
@@ -116,6 +117,16 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
                         throw new FailedException(obstacle.sentences());
                     });
         }
+        // A Windows task gets the user's variables, and the other jobs only those in their file.
+        var ofJob =
+                process.system() == OperatingSystem.WINDOWS
+                        ? process.environment()
+                        : command.variables();
+        var unattended =
+                Optional.of(setup)
+                        .filter(BackupSetup::usesRepository)
+                        .flatMap(one ->
+                                new Repositories(configuration).prepareJob(one.folder(), ofJob));
         var earlier = journal.predecessor();
         var replaced = journal.schedule(setup.name());
         try {
@@ -137,6 +148,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
             }
             var cautions =
                     new ArrayList<>(access.cautions(connection.current(), connection.route()));
+            unattended.ifPresent(cautions::add);
             earlier.ifPresent(one ->
                     cautions.add(
                             Remark.caution(
@@ -180,6 +192,11 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         var setup = journal.select(name);
         journal.remove(setup.name());
         return scheduler(journal, setup.name()).disable();
+    }
+
+    /// Returns the system's job for a schedule that has been saved.
+    public SystemJob systemJob(String name) {
+        return new SystemJob(scheduler(journal(), name));
     }
 
     private static SystemScheduler scheduler(BackupJournal journal, String name) {

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /// One schedule of a cluster on this computer: of its backups, or of tests of backups on it.
 ///
-/// @param folder an absolute path; a text, since the locale may not allow it as a `Path`
+/// @param folder the location of the store; a text, since the locale may not allow it as a `Path`
 /// @param name unique within the cluster, and part of the name of the system's job
 /// @param test the further arguments of `backup test`; empty for a schedule of backups
 public record BackupSetup(
@@ -56,13 +57,13 @@ public record BackupSetup(
 
     public static BackupSetup of(
             Path folder, BackupScope scope, RetentionPolicy retention, BackupSchedule schedule) {
-        return of(new BackupSettings(folder, scope, ""), retention, schedule);
+        return of(new BackupSettings(folder.normalize(), scope, ""), retention, schedule);
     }
 
     public static BackupSetup of(
             BackupSettings settings, RetentionPolicy retention, BackupSchedule schedule) {
         return new BackupSetup(
-                Path.of(settings.folder()).normalize().toString(),
+                settings.folder(),
                 settings.scope(),
                 settings.compression(),
                 retention,
@@ -72,9 +73,10 @@ public record BackupSetup(
                 Optional.empty());
     }
 
-    public static BackupSetup ofTest(Path folder, List<String> arguments, BackupSchedule schedule) {
+    public static BackupSetup ofTest(
+            String folder, List<String> arguments, BackupSchedule schedule) {
         return new BackupSetup(
-                folder.toAbsolutePath().normalize().toString(),
+                folder,
                 BackupScope.EVERYTHING,
                 "",
                 RetentionPolicy.KEEP_ALL,
@@ -122,7 +124,7 @@ public record BackupSetup(
                         consistency.mode().id());
     }
 
-    public Path path() {
+    private Path path() {
         return Path.of(folder);
     }
 
@@ -131,7 +133,14 @@ public record BackupSetup(
         return schedule.interval().plusHours(12);
     }
 
+    boolean usesRepository() {
+        return ResticLocation.matches(folder);
+    }
+
     void markFolder() {
+        if (usesRepository()) {
+            return;
+        }
         if (!Files.isDirectory(path())) {
             throw new FailedException(Phrase.of("backupjob.folder.missing", folder));
         }
@@ -145,8 +154,9 @@ public record BackupSetup(
         }
     }
 
+    /// A repository needs no mark, since no run creates one.
     boolean isMarked() {
-        return Files.exists(path().resolve(MARKER));
+        return usesRepository() || Files.exists(path().resolve(MARKER));
     }
 
     /// Fails if the disk of a schedule of backups is not mounted.

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The files of one cluster's [BackupJournal]: `journal.json`, and for run N the list of its
 /// archives in `N.json` and, while it runs, the lock `N.lock`.
 record JournalFile(Path directory) {
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
     private static final Retry WHILE_LOCKED =
             Retry.every(Duration.ofMillis(20)).within(Duration.ofSeconds(10)).uninterruptibly();
 
@@ -123,7 +123,8 @@ record JournalFile(Path directory) {
     }
 
     /// Uses version 1, with its one schedule at the top level, where that loses nothing: a timer
-    /// may still start an earlier release.
+    /// may still start an earlier release. That would take the repository of a schedule for a
+    /// folder, so such a schedule needs version 3. The runs into one merely do not count there.
     private static ObjectNode tree(Content content) {
         boolean plain =
                 content.schedules().stream()
@@ -132,9 +133,11 @@ record JournalFile(Path directory) {
                                 one.name().equals(BackupSetup.DEFAULT)
                                         && !one.isTest()
                                         && one.consistency().equals(Consistency.DEFAULT));
-        var tree = Json.mapper().createObjectNode().put("version", plain ? 1 : VERSION);
+        boolean restic = content.schedules().stream().anyMatch(one -> one.setup().usesRepository());
+        int version = restic ? VERSION : plain ? 1 : 2;
+        var tree = Json.mapper().createObjectNode().put("version", version);
         tree.setAll(Json.mapper().<ObjectNode>valueToTree(content));
-        if (plain) {
+        if (version == 1) {
             tree.putNull("setup").putNull("access").put("set_up_at", Instant.EPOCH.toString());
             tree.remove("schedules").forEach(only -> tree.setAll((ObjectNode) only));
         }

@@ -70,8 +70,17 @@ record LaunchdJob(String label, Path folder) implements SystemScheduler {
         return List.of(
                 "mkdir -p " + AGENTS,
                 "cp " + ShellWords.quotedIfNeeded(file().toString()) + " " + AGENTS,
-                launchctl("bootout") + " 2>/dev/null",
+                launchctl("bootout") + " 2>/dev/null || true",
                 "launchctl bootstrap " + DOMAIN + " " + AGENTS + label + ".plist");
+    }
+
+    @Override
+    public String query() {
+        return "cmp %s %s.plist && %s"
+                .formatted(
+                        ShellWords.quotedIfNeeded(file().toString()),
+                        AGENTS + label,
+                        launchctl("print"));
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// @param schedule the name of that schedule
 /// @param backup the name of the backup within the folder; empty if there is none
 /// @param problem what went wrong, by language code; after a complete run, with the retention
+/// @param added the bytes by which the store has grown; 0 if that is not known
 public record RecordedRun(
         long number,
         Instant startedAt,
@@ -32,7 +33,8 @@ public record RecordedRun(
         String schedule,
         Result result,
         String backup,
-        Map<String, String> problem) {
+        Map<String, String> problem,
+        long added) {
     /// How a run has ended.
     public enum Result {
         RUNNING,
@@ -71,12 +73,19 @@ public record RecordedRun(
 
     RecordedRun numbered(long other) {
         return new RecordedRun(
-                other, startedAt, folder, scope, scheduled, schedule, result, backup, problem);
+                other, startedAt, folder, scope, scheduled, schedule, result, backup, problem,
+                added);
     }
 
     RecordedRun withoutBackup() {
         return new RecordedRun(
-                number, startedAt, folder, scope, scheduled, schedule, result, "", problem);
+                number, startedAt, folder, scope, scheduled, schedule, result, "", problem, added);
+    }
+
+    RecordedRun adding(long bytes) {
+        return new RecordedRun(
+                number, startedAt, folder, scope, scheduled, schedule, result, backup, problem,
+                bytes);
     }
 
     boolean isOf(BackupSetup setup) {
@@ -93,7 +102,7 @@ public record RecordedRun(
                                     .text(text)));
         }
         return new RecordedRun(
-                number, startedAt, folder, scope, scheduled, schedule, how, written, texts);
+                number, startedAt, folder, scope, scheduled, schedule, how, written, texts, added);
     }
 
     /// A function with value equality, so that an unchanged finding is not drawn again.

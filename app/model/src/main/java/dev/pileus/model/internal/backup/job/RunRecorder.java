@@ -4,6 +4,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.job.JournalFile.Holding;
 import dev.pileus.model.internal.backup.job.RecordedRun.Result;
+import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -50,7 +51,8 @@ public final class RunRecorder implements AutoCloseable {
                         schedule.orElse(""),
                         Result.RUNNING,
                         "",
-                        Map.of());
+                        Map.of(),
+                        0);
         attempt(() -> journal.change(this::begin));
     }
 
@@ -107,9 +109,10 @@ public final class RunRecorder implements AutoCloseable {
                         .collect(Collectors.toSet());
         end(
                 run.ended(
-                        backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,
-                        backup.name(),
-                        lacking),
+                                backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,
+                                backup.name(),
+                                lacking)
+                        .adding(ResticStore.added(backup).orElse(0)),
                 deleted);
     }
 

@@ -2,7 +2,6 @@ package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -27,16 +26,17 @@ public final class ScheduleTurn implements AutoCloseable {
     public static ScheduleTurn await(
             BackupJournal journal, BackupSetup setup, Duration patience, Runnable waiting) {
         var files = new ArrayList<>(List.of(journal.file().directory().resolve("turn.lock")));
+        var store = journal.journals().store(setup.folder());
         boolean mounted = setup.isMarked();
         if (mounted) {
-            files.add(setup.path().resolve(".pileus.turn"));
+            files.add(store.workspace().resolve(".pileus.turn"));
         }
         var locks = files.stream().map(WriterLock::new).toList();
         var turn = new ScheduleTurn(locks);
         BooleanSupplier taken =
                 () ->
                         locks.stream().allMatch(ScheduleTurn::acquire)
-                                && !(mounted && new BackupFolder(setup.path()).isLocked());
+                                && !(mounted && store.isLocked());
         if (!taken.getAsBoolean()) {
             waiting.run();
             if (!Retry.every(Duration.ofSeconds(1)).within(patience).until(taken)) {

@@ -35,6 +35,10 @@ interface SystemScheduler {
 
     List<String> enable();
 
+    /// Returns a command that succeeds only if the job is enabled and, where that can be told, is
+    /// the one last written.
+    String query();
+
     String trial();
 
     List<String> disable();

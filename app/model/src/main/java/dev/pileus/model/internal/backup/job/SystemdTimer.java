@@ -84,6 +84,22 @@ record SystemdTimer(String name, Path folder, boolean system) implements SystemS
     }
 
     @Override
+    public String query() {
+        return String.join(
+                " && ",
+                installed(".service"),
+                installed(".timer"),
+                systemctl("is-enabled", ".timer"),
+                systemctl("is-active", ".timer"));
+    }
+
+    private String installed(String suffix) {
+        return "cmp %s %s/%s"
+                .formatted(
+                        ShellWords.quotedIfNeeded(file(suffix).toString()), units(), name + suffix);
+    }
+
+    @Override
     public String trial() {
         return systemctl("start", ".service");
     }

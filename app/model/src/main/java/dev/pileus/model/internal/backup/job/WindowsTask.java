@@ -81,6 +81,12 @@ record WindowsTask(String name, Path folder) implements SystemScheduler {
     }
 
     @Override
+    public String query() {
+        return "powershell -NoProfile -Command \"exit [int]((Get-ScheduledTask %s).State -notin 'Ready','Running')\""
+                .formatted(name);
+    }
+
+    @Override
     public String trial() {
         return "schtasks /Run /TN " + name;
     }

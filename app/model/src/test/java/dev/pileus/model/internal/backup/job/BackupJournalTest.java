@@ -28,11 +28,14 @@ import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -140,7 +143,7 @@ class BackupJournalTest {
     @Test
     void judgesEachScheduleByItsOwnRuns(@TempDir Path offsite) throws IOException {
         var second = journal.withName(nightly(offsite));
-        var test = BackupSetup.ofTest(folder, List.of("db"), BackupSchedule.NIGHTLY);
+        var test = BackupSetup.ofTest(folder.toString(), List.of("db"), BackupSchedule.NIGHTLY);
         journal.save(second, NOW);
         journal.save(test, NOW);
         try (var recorder = journal.begin(test, NOW)) {
@@ -189,6 +192,53 @@ class BackupJournalTest {
         assertThat(journal.requireSetup().settings().consistency()).isEqualTo(pause);
         journal.remove("default");
         assertThat(journal.schedules()).isEmpty();
+    }
+
+    @Test
+    void onlyAScheduleIntoARepositoryRaisesTheVersion() {
+        var file = journal.file().directory().resolve("journal.json");
+        var settings =
+                new BackupSettings(
+                        "restic:sftp:nas:/r", BackupScope.EVERYTHING, "", Consistency.DEFAULT);
+
+        journal.begin(journal.journals().store(settings.folder()), settings.scope(), NOW).close();
+        assertThat(file).content().contains("\"version\" : 1");
+        journal.save(
+                BackupSetup.of(settings, RetentionPolicy.KEEP_ALL, BackupSchedule.NIGHTLY), NOW);
+        assertThat(file).content().contains("\"version\" : 3");
+        assertThat(journal.requireSetup().settings()).isEqualTo(settings);
+    }
+
+    @Test
+    void doesNotVouchForABackupInARepository() {
+        var web = ArchiveFixture.item("web").identity();
+        var run =
+                new RecordedRun(
+                        1,
+                        NOW,
+                        "restic:sftp:nas:/r",
+                        BackupScope.EVERYTHING,
+                        false,
+                        "",
+                        RecordedRun.Result.COMPLETE,
+                        "id",
+                        Map.of(),
+                        0);
+        var held = new BackupCoverage(Optional.of(run), Map.of(web, NOW), List.of(), List.of());
+        var status =
+                new BackupStatus(
+                        Optional.empty(),
+                        NOW,
+                        List.of(run),
+                        held,
+                        false,
+                        Optional.empty(),
+                        List.of());
+
+        var remark = BackupAge.of(List.of(web), status, NOW).getFirst();
+
+        assertThat(remark.tone()).isEqualTo(Tone.CAUTION);
+        assertThat(ENGLISH.text(remark.sentences())).contains("has not been checked");
     }
 
     @Test
@@ -323,7 +373,7 @@ class BackupJournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":3}", "{\"version\":2}", "{\"version\":1}", "", "{"})
+    @ValueSource(strings = {"{\"version\":4}", "{\"version\":2}", "{\"version\":1}", "", "{"})
     void reportsAndKeepsAFileThatItCannotRead(String text) throws IOException {
         var file = Files.writeString(journal.file().directory().resolve("journal.json"), text);
 
@@ -332,7 +382,7 @@ class BackupJournalTest {
         }
         assertThat(open("new", "m1", "m2", "m3").status().fault()).isPresent();
         assertThat(age("web"))
-                .contains("not known", text.contains("3") ? "newer Pileus" : "damaged");
+                .contains("not known", text.contains("4") ? "newer Pileus" : "damaged");
         assertThat(file).hasContent(text);
     }
 

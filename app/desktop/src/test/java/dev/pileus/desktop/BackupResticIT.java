@@ -1,0 +1,140 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.internal.backup.job.SystemJob;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealRestic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The window creates a restic repository, schedules backups into it, and restores from it.
+@RealIncus
+@RealRestic
+@ExtendWith(Desktop.class)
+class BackupResticIT {
+    private static final String LAUNCHER = "pileus.door";
+
+    @TempDir private Path settings;
+    @TempDir private Path nas;
+
+    @AfterEach
+    void forgetTheStandIns() {
+        System.clearProperty(LAUNCHER);
+        System.clearProperty(SystemJob.SHELL);
+    }
+
+    @Test
+    void backsUpIntoARepositoryAndRestores() throws Exception {
+        // Stands in for the scheduler, whose job is enabled once its timer has been restarted.
+        var shell =
+                Files.writeString(
+                        nas.resolve("shell"),
+                        "#!/bin/sh\ncase $2 in cmp*) test -e \"$0.on\";; *restart*) touch \"$0.on\";; esac\n");
+        assertThat(shell.toFile().setExecutable(true)).isTrue();
+        System.setProperty(SystemJob.SHELL, shell.toString());
+        System.setProperty(LAUNCHER, "../../pileus");
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1));
+                var window = new LiveConsole(settings)) {
+            cluster.client("init", RealCluster.IMAGE, "web", "-c", "user.note=kept");
+            window.connect(cluster.issueTrustToken("console"), "tokyo");
+            window.resize(1100, 700);
+            Desktop.act(() -> window.console().shell().activityOpen().set(false));
+            setsUp(window);
+            for (int run = 0; run < 2; run++) {
+                window.click("#backups-run");
+                runPlan(window, "is complete");
+            }
+            window.awaitSaid("the last backup added");
+            prunes(window);
+            asksForAnotherPassword(window);
+            window.awaitSaid("1 archive");
+            inspect(window, "list");
+
+            SampleBackups.openRow(window, 0);
+            window.click("#backup-verify");
+            window.awaitNotice("All files in the backup");
+            window.dismissNotices();
+            window.click("#backup-test");
+            window.click("#wizard-next");
+            runPlan(window, "web");
+            cluster.client("delete", "web");
+            window.click("#backup-restore");
+            window.click("#wizard-next");
+            window.awaitClickable("#restore-member-m1");
+            window.click("#wizard-next");
+            runPlan(window, "Restored 1 archive");
+            assertThat(cluster.client("config", "get", "web", "user.note")).isEqualTo("kept");
+        }
+    }
+
+    private void setsUp(LiveConsole window) throws IOException {
+        window.click("#nav-backups");
+        window.click("#backups-begin");
+        window.click("#backup-kind-restic");
+        window.type("#backup-repository", nas.resolve("restic").toString());
+        window.type(
+                "#backup-password-file",
+                Files.writeString(nas.resolve("password"), "sesame").toString());
+        assertThat(window.shows("#backup-source-typed")).isFalse();
+        window.click("#wizard-next");
+        window.awaitSaid("If the password is lost");
+        assertThat(nas.resolve("restic")).doesNotExist();
+        inspect(window, "create");
+        window.click("#wizard-remedy");
+        window.type("#backup-time", "3:30");
+        window.click("#wizard-next");
+        window.awaitSaid("One step is left");
+        window.awaitSaid("Not enabled");
+        window.click("#wizard-next");
+        window.awaitSaid("The schedule is enabled");
+        window.click("#wizard-cancel");
+        window.awaitSaid("Enabled ·");
+    }
+
+    private static void prunes(LiveConsole window) {
+        window.click("#backups-prune");
+        window.type("#backup-keep-last", "1");
+        List.of("daily", "weekly", "monthly")
+                .forEach(rule -> window.type("#backup-keep-" + rule, ""));
+        window.click("#wizard-next");
+        runPlan(window, "Deleted");
+    }
+
+    private void asksForAnotherPassword(LiveConsole window) {
+        window.run("backups.do.folder");
+        window.click("#backup-kind-restic");
+        window.type("#backup-repository", nas.resolve("restic").toString());
+        window.click("#backup-source-typed");
+        window.type("#backup-password-typed", "barley");
+        window.click("#wizard-next");
+        window.awaitSaid("The password does not open");
+        window.type("#backup-password-typed", "sesame");
+        window.click("#wizard-next");
+        window.awaitShown("the list", () -> !window.shows(".dialog-card"));
+    }
+
+    private static void runPlan(LiveConsole window, String outcome) {
+        window.awaitClickable("#plan-cancel");
+        if (window.shows("#plan-acknowledgement")) {
+            window.click("#plan-acknowledgement");
+        }
+        window.click("#plan-run");
+        window.awaitNotice(outcome);
+        window.dismissNotices();
+    }
+
+    private static void inspect(LiveConsole window, String name) {
+        window.photographInAllLooks("backups-restic-" + name);
+        window.assertNothingCut(window.shows(".dialog-card") ? ".dialog-card" : "#view");
+    }
+}
