@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.restic;
 
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupDraft;
 import dev.pileus.model.internal.backup.store.BackupFiles;
 import dev.pileus.model.internal.backup.store.BackupManifest;
@@ -179,7 +180,7 @@ public final class ResticStore implements BackupStore {
                         .allMatch(one -> Files.exists(one.resolve("config")))
                 && notes.lists(
                         name,
-                        file.equals(SavedSettings.FILE)
+                        file.equals(SavedSettings.FILE) || file.equals(BackupDefinitions.FILE)
                                 ? Snapshot.CATALOG
                                 : Snapshot.fileFor(file));
     }

@@ -71,6 +71,8 @@ public abstract class BackupStoreContract {
             assertThat(backup.files().readAll(item.file())).isEqualTo(content(item.file()));
             assertThat(store().holds(ID, item.file(), item.bytes())).isTrue();
         }
+        long defined = backup.files().readAll(BackupDefinitions.FILE).length;
+        assertThat(store().holds(ID, BackupDefinitions.FILE, defined)).isTrue();
     }
 
     @Test
