@@ -38,6 +38,14 @@ public record Repositories(Path configuration, Map<String, String> environment) 
 
     /// A password, or the way to it, that takes the place of restic's variables.
     public record Password(Source source, String value) {
+        private String variable() {
+            return switch (source) {
+                case FILE -> ResticAccess.PASSWORD_FILE;
+                case COMMAND -> ResticAccess.PASSWORD_COMMAND;
+                case TYPED -> ResticAccess.PASSWORD;
+            };
+        }
+
         @Override
         public String toString() {
             return source.name();
@@ -64,28 +72,14 @@ public record Repositories(Path configuration, Map<String, String> environment) 
     }
 
     private boolean use(String location, Optional<Password> password, Predicate<ResticStore> work) {
-        var variables = new HashMap<>(environment);
-        password.ifPresent(one -> {
-            variables.keySet().removeIf(name -> name.startsWith(ResticAccess.PASSWORD));
-            variables.put(
-                    switch (one.source()) {
-                        case FILE -> ResticAccess.PASSWORD_FILE;
-                        case COMMAND -> ResticAccess.PASSWORD_COMMAND;
-                        case TYPED -> ResticAccess.PASSWORD;
-                    },
-                    one.value());
-        });
-        if (ECHO.matcher(variables.getOrDefault(ResticAccess.PASSWORD_COMMAND, "")).find()) {
+        var store = ResticStore.of(location, configuration, environment);
+        password.ifPresent(one -> store.access().tryOut(Map.of(one.variable(), one.value())));
+        if (ECHO.matcher(store.access().passwordCommand()).find()) {
             throw new FailedException(Phrase.of("backupjob.password.echo"));
         }
-        var store = ResticStore.of(location, configuration, variables);
-        // A password that was typed earlier would outrank this one.
-        password.ifPresent(_ -> store.access().remember(""));
         if (!work.test(store)) {
             return false;
         }
-        password.filter(one -> one.source() == Source.TYPED)
-                .ifPresent(one -> store.access().remember(one.value()));
         try {
             store.access().save();
         } catch (IOException e) {
@@ -105,7 +99,7 @@ public record Repositories(Path configuration, Map<String, String> environment) 
         var variables = new HashMap<>(ofJob);
         variables.keySet().removeIf(OF_SESSION.asMatchPredicate());
         var store = ResticStore.of(location, configuration, variables);
-        store.access().remember("");
+        store.access().tryOut(Map.of());
         if (!store.access().hasPassword()) {
             throw new FailedException(Phrase.of("backupjob.unattended.password", location));
         }

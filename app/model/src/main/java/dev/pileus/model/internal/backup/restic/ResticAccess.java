@@ -12,15 +12,18 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /// The variables with which restic opens a repository. In rising precedence, they are those saved
-/// in the workspace, those of the environment, and a password that was typed in this process.
+/// in the workspace, those of the environment, and the source of the password that was chosen in
+/// this process.
 public final class ResticAccess {
     public static final String PASSWORD = "RESTIC_PASSWORD";
     public static final String PASSWORD_FILE = "RESTIC_PASSWORD_FILE";
@@ -38,11 +41,12 @@ public final class ResticAccess {
                     "RESTIC_(PASSWORD_COMMAND|KEY_HINT|COMPRESSION|PACK_SIZE|REST_USERNAME)|AWS_(PROFILE|(DEFAULT_)?REGION)|GOOGLE_PROJECT_ID|AZURE_ACCOUNT_NAME");
     private static final Pattern SECRETS =
             Pattern.compile(".*(PASS|PASSWORD|SECRET|KEY|TOKEN|SAS)");
-    private static final Map<Path, String> TYPED = new ConcurrentHashMap<>();
+    private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashMap<>();
 
     private final ResticLocation location;
     private final Path workspace;
     private final Map<String, String> environment;
+    private volatile @Nullable Map<String, String> trial;
 
     /// The content of `access.json`.
     private record Saved(int version, Map<String, String> variables) {}
@@ -72,7 +76,10 @@ public final class ResticAccess {
     /// source of the password stays unless the environment has another file or command.
     public void save() throws IOException {
         var kept = new TreeMap<String, String>();
-        environment.forEach((name, value) -> {
+        var session = new HashMap<>(environment);
+        var choice = choice();
+        overlay(session, choice);
+        session.forEach((name, value) -> {
             if (!value.isEmpty() && PATHS.matcher(name).matches()) {
                 kept.put(name, Path.of(value).toAbsolutePath().toString());
             } else if (SETTINGS.matcher(name).matches()) {
@@ -84,11 +91,29 @@ public final class ResticAccess {
         OwnerFiles.createFolder(workspace);
         DurableFiles.write(
                 file(), Json.mapper().writeValueAsString(new Saved(VERSION, all)), "rw-------");
+        CHOSEN.put(workspace, choice);
     }
 
     /// Keeps a password in memory, for all stores of this repository. An empty text drops it.
     public void remember(String password) {
-        TYPED.put(workspace, password);
+        CHOSEN.put(workspace, Map.of(PASSWORD, password));
+    }
+
+    /// Replaces the chosen source of the password for this store alone, until [#save] makes it the
+    /// choice of all stores of this repository.
+    ///
+    /// @param source one of restic's variables for the password, or none
+    public void tryOut(Map<String, String> source) {
+        trial = source;
+    }
+
+    private Map<String, String> choice() {
+        return Objects.requireNonNullElse(trial, CHOSEN.getOrDefault(workspace, Map.of()));
+    }
+
+    /// Returns the password command in effect; empty if there is none.
+    public String passwordCommand() {
+        return variables().getOrDefault(PASSWORD_COMMAND, "");
     }
 
     /// Returns whether any variable gives a password, right or wrong.
@@ -104,7 +129,7 @@ public final class ResticAccess {
     Map<String, String> variables() {
         var all = new HashMap<>(saved());
         overlay(all, environment);
-        overlay(all, Map.of(PASSWORD, TYPED.getOrDefault(workspace, "")));
+        overlay(all, choice());
         all.put(REPOSITORY, location.withPassword(all));
         all.remove(REPOSITORY_FILE);
         // Keeps ssh from asking on the terminal, once for each archive.

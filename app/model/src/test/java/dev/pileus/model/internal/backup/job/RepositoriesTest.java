@@ -3,7 +3,10 @@ package dev.pileus.model.internal.backup.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.model.internal.backup.job.Repositories.Password;
+import dev.pileus.model.internal.backup.job.Repositories.Source;
 import dev.pileus.model.internal.backup.restic.ResticStore;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.RealRestic;
@@ -41,6 +44,25 @@ class RepositoriesTest {
         assertThat(indirect.prepareJob(location, job)).map(Remark::tone).contains(Tone.DANGER);
         assertThat(session(job, Map.of("RESTIC_PASSWORD_FILE", file)).prepareJob(location, job))
                 .isEmpty();
+    }
+
+    @Test
+    void aChosenPasswordFileOutranksTheEnvironmentAndSurvivesAWrongChoice() throws IOException {
+        var location = "restic:" + home.resolve("repository");
+        var job = Map.of("PATH", System.getenv("PATH"), "HOME", home.toString());
+        var right = Files.writeString(home.resolve("right"), "sesame").toString();
+        var wrong = Files.writeString(home.resolve("wrong"), "barley").toString();
+        var window = session(job, Map.of("RESTIC_PASSWORD_FILE", wrong));
+
+        window.create(location, Optional.of(new Password(Source.FILE, right)));
+        assertThatThrownBy(() ->
+                        window.open(location, Optional.of(new Password(Source.TYPED, "barley"))))
+                .isInstanceOf(StoreException.class);
+
+        assertThat(window.prepareJob(location, job)).isEmpty();
+        assertThat(ResticStore.of(location, home, window.environment()).isInitialized()).isTrue();
+        assertThat(ResticStore.of(location, home, job).access().saved())
+                .containsExactly(Map.entry("RESTIC_PASSWORD_FILE", right));
     }
 
     private Repositories session(Map<String, String> base, Map<String, String> more) {
