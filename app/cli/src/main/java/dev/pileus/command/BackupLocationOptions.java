@@ -1,7 +1,9 @@
 package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
+import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -32,9 +34,13 @@ final class BackupLocationOptions {
     String cluster = "";
 
     BackupLocation location(String defaultId, Invocation invocation) {
-        return new BackupLocation(
-                BackupStores.of(from, invocation.directory()).location(),
-                id.orElse(defaultId),
-                cluster);
+        return new BackupLocation(absolute(from, invocation), id.orElse(defaultId), cluster);
+    }
+
+    /// Leaves `..` in a folder's path to the system, since it may follow a link.
+    static String absolute(String store, Invocation invocation) {
+        return ResticLocation.matches(store)
+                ? BackupStores.of(store, invocation.directory()).location()
+                : Path.of(store).toAbsolutePath().toString();
     }
 }

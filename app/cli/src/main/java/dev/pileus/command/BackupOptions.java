@@ -1,7 +1,6 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
@@ -52,7 +51,7 @@ final class BackupOptions {
         }
         try {
             return new BackupSettings(
-                    BackupStores.of(to, invocation.directory()).location(),
+                    BackupLocationOptions.absolute(to, invocation),
                     new BackupScope(projects, names),
                     compression,
                     consistency.value());

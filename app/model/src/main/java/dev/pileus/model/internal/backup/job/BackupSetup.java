@@ -57,13 +57,13 @@ public record BackupSetup(
 
     public static BackupSetup of(
             Path folder, BackupScope scope, RetentionPolicy retention, BackupSchedule schedule) {
-        return of(new BackupSettings(folder.normalize(), scope, ""), retention, schedule);
+        return of(new BackupSettings(folder, scope, ""), retention, schedule);
     }
 
     public static BackupSetup of(
             BackupSettings settings, RetentionPolicy retention, BackupSchedule schedule) {
         return new BackupSetup(
-                settings.folder(),
+                normalize(settings.folder()),
                 settings.scope(),
                 settings.compression(),
                 retention,
@@ -76,7 +76,7 @@ public record BackupSetup(
     public static BackupSetup ofTest(
             String folder, List<String> arguments, BackupSchedule schedule) {
         return new BackupSetup(
-                folder,
+                normalize(folder),
                 BackupScope.EVERYTHING,
                 "",
                 RetentionPolicy.KEEP_ALL,
@@ -122,6 +122,10 @@ public record BackupSetup(
                         scope.words(),
                         retention.words(),
                         consistency.mode().id());
+    }
+
+    private static String normalize(String store) {
+        return ResticLocation.matches(store) ? store : Path.of(store).normalize().toString();
     }
 
     private Path path() {
