@@ -38,7 +38,6 @@ final class BackupListPage {
     private final Button test;
     private final VBox status = new VBox(10);
     private final Label folder = Widgets.label("", "mono", "quiet-text", "excerpt");
-    private final Label summary = Widgets.label("", "quiet-text", "excerpt");
     private final Button own;
     private final Node invitation;
     private final VBox list;
@@ -86,7 +85,6 @@ final class BackupListPage {
     private void showOverview(Optional<BackupOverview> overview) {
         status.getChildren().setAll(overview.map(one -> one.nodes(messages)).orElse(List.of()));
         Widgets.show(status, !status.getChildren().isEmpty());
-        summary.setText(overview.map(one -> one.summary(messages)).orElse(""));
         showFolder();
     }
 
@@ -143,12 +141,10 @@ final class BackupListPage {
     }
 
     private Node heading() {
-        summary.setId("backups-summary");
-        Widgets.stretch(summary);
         return Widgets.row(
                 10,
                 Widgets.label(messages.text("backups.title"), "view-title"),
-                summary,
+                Widgets.gap(),
                 button("backups-guide", "backups.do.guide", "link"),
                 button("backups-setup", "backups.do.setup"),
                 test,

@@ -19,16 +19,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// The cards and warnings above the list of backups. It is drawn again only if it differs.
-///
-/// @param location where the backups go; empty without a set-up
-/// @param added the bytes that the last backup has added there; 0 if unknown
-record BackupOverview(List<Card> cards, List<Remark> warnings, String location, long added) {
+record BackupOverview(List<Card> cards, List<Remark> warnings) {
 
     /// A fact under a small heading.
     record Card(String titleKey, Tone tone, Phrase fact, Phrase detail) {}
 
     static BackupOverview of(BackupStatus status, Map<String, Boolean> enabled, Instant now) {
-        var location = status.setup().map(BackupSetup::folder).orElse("");
         var failure =
                 status.failure()
                         .map(run ->
@@ -53,13 +49,7 @@ record BackupOverview(List<Card> cards, List<Remark> warnings, String location, 
                 Stream.concat(
                                 Stream.of(fault, replaced, failure).flatMap(Optional::stream),
                                 status.further().stream().map(one -> further(one, enabled, now)))
-                        .toList(),
-                location,
-                status.runs().stream()
-                        .filter(run -> run.folder().equals(location) && !run.backup().isEmpty())
-                        .findFirst()
-                        .map(RecordedRun::added)
-                        .orElse(0L));
+                        .toList());
     }
 
     /// Describes a schedule other than the one on the cards.
@@ -79,19 +69,25 @@ record BackupOverview(List<Card> cards, List<Remark> warnings, String location, 
 
     private static Card last(BackupStatus status, Instant now) {
         return status.lastBackup()
-                .map(RecordedRun::startedAt)
-                .map(time ->
+                .map(run ->
                         new Card(
                                 "backups.last",
-                                status.isOld(time, now) ? Tone.CAUTION : Tone.OK,
-                                new Phrase.FullMoment(time),
-                                BackupStatus.age(time, now)))
+                                status.isOld(run.startedAt(), now) ? Tone.CAUTION : Tone.OK,
+                                new Phrase.FullMoment(run.startedAt()),
+                                ageAndGrowth(run, now)))
                 .orElseGet(() ->
                         new Card(
                                 "backups.last",
                                 Tone.CAUTION,
                                 Phrase.of("backups.last.none"),
                                 Phrase.verbatim("")));
+    }
+
+    private static Phrase ageAndGrowth(RecordedRun run, Instant now) {
+        var age = BackupStatus.age(run.startedAt(), now);
+        return run.added() == 0
+                ? age
+                : Phrase.of("backups.added", age, new Phrase.Bytes(run.added()));
     }
 
     private static Card schedule(
@@ -124,13 +120,6 @@ record BackupOverview(List<Card> cards, List<Remark> warnings, String location, 
                 Tone.NEUTRAL,
                 Phrase.of("backups.takes", setup.scope().words()),
                 Phrase.of("backups.keeps", setup.retention().words()));
-    }
-
-    String summary(Messages messages) {
-        return added == 0
-                ? location
-                : messages.text(
-                        Phrase.of("backups.added", location, messages.quantities().bytes(added)));
     }
 
     List<Node> nodes(Messages messages) {

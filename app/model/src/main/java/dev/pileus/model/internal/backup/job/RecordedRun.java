@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /// @param schedule the name of that schedule
 /// @param backup the name of the backup within the folder; empty if there is none
 /// @param problem what went wrong, by language code; after a complete run, with the retention
-/// @param added the bytes by which the store has grown; 0 if that is not known
+/// @param added the new bytes in the store, which restic 0.14 counts before compression; 0 if
+///   unknown
 public record RecordedRun(
         long number,
         Instant startedAt,
