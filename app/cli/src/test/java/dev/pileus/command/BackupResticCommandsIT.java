@@ -45,6 +45,8 @@ class BackupResticCommandsIT {
         init(to);
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
             var connect = "--connect=unix:" + cluster.socket("m1");
+            // Only an isolated ID map lets a privileged container start unprivileged here.
+            cluster.client("profile", "set", "default", "security.idmap.isolated=true");
             cluster.client("init", RealCluster.IMAGE, "web", "-c", "user.note=kept");
             assertThat(backup("run", connect, to, "--compression=gzip").status()).isEqualTo(2);
             succeed("run", connect, to);

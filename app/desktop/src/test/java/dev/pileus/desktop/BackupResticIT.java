@@ -45,6 +45,8 @@ class BackupResticIT {
         System.setProperty(LAUNCHER, "../../pileus");
         try (var cluster = IncusCluster.start(ClusterOptions.size(1));
                 var window = new LiveConsole(settings)) {
+            // Only an isolated ID map lets a privileged container start unprivileged here.
+            cluster.client("profile", "set", "default", "security.idmap.isolated=true");
             cluster.client("init", RealCluster.IMAGE, "web", "-c", "user.note=kept");
             window.connect(cluster.issueTrustToken("console"), "tokyo");
             window.resize(1100, 700);
@@ -54,7 +56,7 @@ class BackupResticIT {
                 window.click("#backups-run");
                 runPlan(window, "is complete");
             }
-            window.awaitSaid("the last backup added");
+            window.awaitSaid("added at most");
             prunes(window);
             asksForAnotherPassword(window);
             window.awaitSaid("1 archive");
@@ -66,7 +68,7 @@ class BackupResticIT {
             window.dismissNotices();
             window.click("#backup-test");
             window.click("#wizard-next");
-            runPlan(window, "web");
+            runPlan(window, "Only started: 1. Not proven: 0.");
             cluster.client("delete", "web");
             window.click("#backup-restore");
             window.click("#wizard-next");
