@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
@@ -46,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +85,8 @@ class UnpackedBackupIT {
         try (var cluster = LxdCluster.start(options)) {
             backsUpAStoppedInstance(cluster, "lxd");
         }
+        // JUnit would warn of each link.
+        Command.of("rm", "-r", bin.toString()).output();
     }
 
     private void backsUpAStoppedInstance(RealCluster cluster, String name) throws IOException {
@@ -156,11 +160,14 @@ class UnpackedBackupIT {
                                             (BackupDraft) draft,
                                             "create",
                                             _ -> new FullOutput()));
-            assertThatThrownBy(() -> run(connection, failing, ""))
+            // Alone, since the failure of another export could cut off the request for a snapshot.
+            var onlyWeb = new BackupScope(List.of(), List.of("web"));
+            assertThatThrownBy(() -> run(connection, failing, onlyWeb, ""))
                     .hasMessageContaining("the repository is full");
 
             assertThat(folder.names()).containsExactly(backup.name());
-            assertThat(api.instances().snapshots("default", "web")).isEmpty();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> api.instances().snapshots("default", "web"), List::isEmpty);
             var web = api.instances().get("default", "web").value();
             assertThat(web.isRunning()).isTrue();
             assertThat(web.config()).doesNotContainKey(PauseMark.KEY);
@@ -188,11 +195,19 @@ class UnpackedBackupIT {
     }
 
     private void run(ClusterConnection connection, BackupStore store, String compression) {
+        run(connection, store, BackupScope.EVERYTHING, compression);
+    }
+
+    private void run(
+            ClusterConnection connection,
+            BackupStore store,
+            BackupScope scope,
+            String compression) {
         var clock = Clock.systemUTC();
         var settings =
                 new BackupSettings(
                         store.location(),
-                        BackupScope.EVERYTHING,
+                        scope,
                         compression,
                         new Consistency(Consistency.Mode.PAUSE, 600, "", ""));
         var journal = new BackupJob(home, connection, clock).journal();
