@@ -35,10 +35,11 @@ public record BackupFolder(Path path) implements BackupStore {
                 Objects.toString(own.getFileName(), ""));
     }
 
+    /// Also recognizes a backup that has lost its manifest, unless the folder holds others.
     @Override
     public Optional<StoredBackup> single() {
         return Files.exists(path.resolve(BackupManifest.FILE))
-                        || Files.exists(path.resolve(BackupDefinitions.FILE))
+                        || (Files.exists(path.resolve(BackupDefinitions.FILE)) && names().isEmpty())
                 ? Optional.of(readOne(path))
                 : Optional.empty();
     }

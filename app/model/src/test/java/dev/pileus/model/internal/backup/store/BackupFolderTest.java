@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupFolderTest extends BackupStoreContract {
@@ -31,6 +32,20 @@ class BackupFolderTest extends BackupStoreContract {
         var bytes = Files.readAllBytes(Path.of(file.name()));
         bytes[bytes.length / 2] ^= 1;
         Files.write(Path.of(file.name()), bytes);
+    }
+
+    @Test
+    void tellsABackupWithoutManifestFromAFolderWithStrayDefinitions() throws IOException {
+        var backup = Path.of(write(PROD, NOW, "web").location());
+        Files.copy(
+                backup.resolve(BackupDefinitions.FILE),
+                backup.resolveSibling(BackupDefinitions.FILE));
+        Files.delete(backup.resolve(BackupManifest.FILE));
+
+        assertThat(store().single()).isEmpty();
+        assertThat(new BackupFolder(backup).single())
+                .map(StoredBackup::state)
+                .hasValue(StoredBackup.State.DAMAGED);
     }
 
     private Path foreign() {
