@@ -104,6 +104,7 @@ class CutTextsIT {
         window.run("backups.do.setup");
         check(window, "backup-target", ".dialog-card");
         window.click("#wizard-next");
+        window.awaitClickable("#backup-time");
         check(window, "backup-times", ".dialog-card");
         window.click("#wizard-cancel");
     }
@@ -113,8 +114,15 @@ class CutTextsIT {
         var pane = (TabPane) window.node(selector + " .tab-pane");
         for (var tab : FxThread.ask(() -> List.copyOf(pane.getTabs()))) {
             Desktop.act(() -> pane.getSelectionModel().select(tab));
+            if ("settings-tab-placement".equals(tab.getId())) {
+                awaitSimulation(window);
+            }
             check(window, name + "-" + tab.getId(), selector);
         }
+    }
+
+    private static void awaitSimulation(LiveConsole window) {
+        window.awaitShown("the simulation", () -> window.shows("#placement-table .strong"));
     }
 
     private void check(LiveConsole window, String name, String selector) {

@@ -52,6 +52,10 @@ final class TrialTable extends TableView<Row> {
         column.setPrefWidth(width);
         column.setSortable(false);
         column.setReorderable(false);
+        if (!name.equals("instance")) {
+            // A list of members or a reason has any length; the tooltip shows all of it.
+            column.getStyleClass().add("excerpt");
+        }
         column.setCellValueFactory(cell -> new ReadOnlyObjectWrapper<>(cell.getValue()));
         column.setCellFactory(_ -> new TextCell(text.andThen(messages::text), style));
         getColumns().add(column);
