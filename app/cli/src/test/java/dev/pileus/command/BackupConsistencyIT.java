@@ -17,6 +17,11 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.RealRestic;
+import dev.pileus.testkit.ResticRepository;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +109,16 @@ class BackupConsistencyIT {
     }
 
     @Test
+    @RealIncus
+    @RealRestic
+    void aPauseGivesOneMomentInRestic() throws IOException {
+        var repository = new ResticRepository(home);
+        try (var cluster = IncusCluster.start(ALONE)) {
+            pausesGiveOneMoment(new BackupFixture(cluster, home).into(repository), "default");
+        }
+    }
+
+    @Test
     @RealLxd
     void aPauseGivesOneMomentOnLxd() {
         try (var cluster = LxdCluster.start(ALONE)) {
@@ -131,7 +146,11 @@ class BackupConsistencyIT {
 
             db.awaitWrite();
             assertThat(methods(backup)).containsExactly(Method.PAUSED, Method.PAUSED);
-            assertThat(backup.items()).allMatch(one -> one.unpackedBytes() > one.bytes());
+            assertThat(backup.items())
+                    .allMatch(one ->
+                            backup.store().deduplicates()
+                                    ? one.unpackedBytes() == one.bytes()
+                                    : one.unpackedBytes() > one.bytes());
             assertRestores(backups, backup, pool, tree);
             pauses.add(backup.items().getFirst().capture().pauseMillis());
         }
@@ -148,9 +167,11 @@ class BackupConsistencyIT {
         backups.client("project create copy -c features.profiles=false -c features.images=false");
         backups.client(
                 "storage volume import %s %s --project copy"
-                        .formatted(pool, Path.of(backup.file(backup.items().getLast()).name())));
+                        .formatted(pool, archive(backups, backup, backup.items().getLast())));
         backups.client(
-                "import " + backup.file(backup.items().getFirst()).name() + " --project copy");
+                "import "
+                        + archive(backups, backup, backup.items().getFirst())
+                        + " --project copy");
         assertOnlyTheUsersSnapshots(backups, pool, "copy");
 
         var copy = DataWorkload.of(backups.cluster(), "db").inProject("copy").start();
@@ -162,6 +183,17 @@ class BackupConsistencyIT {
         backups.client("delete --force db --project copy");
         backups.client("storage volume delete %s db-data --project copy".formatted(pool));
         backups.client("project delete copy");
+    }
+
+    /// Copies an archive out of its store, for the stock client.
+    private static Path archive(BackupFixture backups, StoredBackup backup, BackupItem item) {
+        try (var input = backup.file(item).open()) {
+            var file = Files.createTempDirectory(backups.home(), "import").resolve("archive");
+            Files.copy(input, file);
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// No export and import of LXD 5.0 keeps the ACLs of the root disk.

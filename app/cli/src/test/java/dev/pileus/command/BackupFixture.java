@@ -2,21 +2,41 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.ResticRepository;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs `pileus backup` against a test cluster, into one folder.
-record BackupFixture(RealCluster cluster, Path home, Path folder) {
+/// Runs `pileus backup` against a test cluster, into one store.
+///
+/// @param store the text for `--to` and `--from`
+record BackupFixture(RealCluster cluster, Path home, String store) {
+    BackupFixture(RealCluster cluster, Path home, Path folder) {
+        this(cluster, home, folder.toString());
+    }
+
     BackupFixture(RealCluster cluster, Path home) {
         this(cluster, home, home.resolve("backups"));
     }
 
     BackupFixture into(Path other) {
         return new BackupFixture(cluster, home, other);
+    }
+
+    BackupFixture into(ResticRepository repository) throws IOException {
+        ResticStore.of(repository.location(), home.resolve("pileus"), repository.variables())
+                .access()
+                .save();
+        return new BackupFixture(cluster, home, repository.location());
+    }
+
+    Path folder() {
+        return Path.of(store);
     }
 
     /// Runs the stock client with the words of a line.
@@ -34,7 +54,7 @@ record BackupFixture(RealCluster cluster, Path home, Path folder) {
                                 "backup",
                                 "run",
                                 "--connect=unix:" + cluster.socket("m1"),
-                                "--to=" + folder),
+                                "--to=" + store),
                         Stream.of(more))
                 .toList();
     }
@@ -49,7 +69,7 @@ record BackupFixture(RealCluster cluster, Path home, Path folder) {
                 "run",
                 "--connect=https://" + cluster.member("m1").hostAndPort(),
                 "--token=" + token,
-                "--to=" + folder);
+                "--to=" + store);
     }
 
     StoredBackup complete(String... more) {
@@ -75,11 +95,11 @@ record BackupFixture(RealCluster cluster, Path home, Path folder) {
     }
 
     InProcessCommand.Result verify(StoredBackup backup) {
-        return pileus("backup", "verify", "--from=" + folder, backup.id());
+        return pileus("backup", "verify", "--from=" + store, backup.id());
     }
 
     StoredBackup latest() {
-        return new BackupFolder(folder).read("latest");
+        return BackupStores.of(store, home.resolve("pileus")).read("latest");
     }
 
     static List<String> omissions(StoredBackup backup) {

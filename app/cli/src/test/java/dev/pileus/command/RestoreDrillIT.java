@@ -6,17 +6,23 @@ import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LoopbackSsh;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.RealRestic;
+import dev.pileus.testkit.ResticRepository;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +48,33 @@ class RestoreDrillIT {
     @Test
     @RealIncus
     void bringsBackAnIncusCluster() {
-        drill(IncusCluster::start);
+        drill(IncusCluster::start, UnaryOperator.identity());
+    }
+
+    @Test
+    @RealIncus
+    @RealRestic
+    void bringsBackAnIncusClusterFromRestic() throws IOException {
+        var repository = new ResticRepository(directory);
+
+        drill(
+                IncusCluster::start,
+                site -> site.with(repository.location(), repository.variables()));
+
+        assertThat(repository.restic("check", "--read-data").output()).contains("no errors");
+    }
+
+    @Test
+    @RealIncus
+    @RealRestic
+    void bringsBackAnIncusClusterOverSftp() throws IOException {
+        var repository = new ResticRepository(directory);
+        try (var server = new LoopbackSsh(Files.createDirectory(directory.resolve("ssh")))) {
+            var location = repository.overSftp(server);
+
+            drill(IncusCluster::start, site -> site.with(location, repository.variables()));
+        }
+        assertThat(repository.restic("snapshots").output()).contains("/catalog.tar");
     }
 
     @Test
@@ -72,18 +104,19 @@ class RestoreDrillIT {
     @Test
     @RealPileus
     void bringsBackAClusterOfOurEngine() {
-        drill(PileusCluster::start);
+        drill(PileusCluster::start, UnaryOperator.identity());
     }
 
-    private void drill(Function<ClusterOptions, RealCluster> start) {
+    private void drill(
+            Function<ClusterOptions, RealCluster> start, UnaryOperator<RestoreSite> store) {
         Map<String, JsonNode> before;
         try (var cluster = start.apply(ClusterOptions.size(3).group("fast", "m3"))) {
-            var old = populate(cluster, "m3");
+            var old = store.apply(populate(cluster, "m3"));
             before = old.settings(COMPARED);
             old.backUp("");
         }
         try (var cluster = start.apply(ClusterOptions.of("n1", "n2", "n3"))) {
-            var site = new RestoreSite(cluster, "n1", directory);
+            var site = store.apply(new RestoreSite(cluster, "n1", directory));
             site.empty();
 
             assertThat(site.restore(0, "--yes --start"))

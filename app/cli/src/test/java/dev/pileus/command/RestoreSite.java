@@ -4,20 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.testkit.RealCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// One server or cluster of a restore test, reached through one member.
 ///
 /// @param directory holds the console's configuration and the backups
-record RestoreSite(RealCluster cluster, String member, Path directory, Clock clock) {
+/// @param store the text for `--to` and `--from`
+/// @param variables if there are any, commands run with them in a JVM of their own, on real time
+record RestoreSite(
+        RealCluster cluster,
+        String member,
+        Path directory,
+        Clock clock,
+        String store,
+        Map<String, String> variables) {
+    RestoreSite(RealCluster cluster, String member, Path directory, Clock clock) {
+        this(cluster, member, directory, clock, directory.resolve("backups").toString(), Map.of());
+    }
+
     RestoreSite(RealCluster cluster, String member, Path directory) {
         this(cluster, member, directory, Clock.systemUTC());
+    }
+
+    /// Returns a copy that uses a restic repository.
+    RestoreSite with(String repository, Map<String, String> access) {
+        return new RestoreSite(cluster, member, directory, clock, repository, access);
     }
 
     /// Runs lines of the stock client, and returns the output of the last.
@@ -50,12 +70,12 @@ record RestoreSite(RealCluster cluster, String member, Path directory, Clock clo
     }
 
     void backUp(String options) {
-        pileus(0, "run --to " + folder() + " " + options);
+        pileus(0, "run --to " + store + " " + options);
     }
 
     /// Restores, expects an exit status, and returns all output.
     String restore(int status, String options) {
-        return pileus(status, "restore --from " + folder() + " " + options);
+        return pileus(status, "restore --from " + store + " " + options);
     }
 
     private String pileus(int status, String words) {
@@ -65,13 +85,35 @@ record RestoreSite(RealCluster cluster, String member, Path directory, Clock clo
                         + (words.contains("--connect")
                                 ? ""
                                 : " --connect unix:" + cluster.socket(member));
+        var arguments = line.split(" +", -1);
         var result =
-                InProcessCommand.in(directory.resolve("console"))
-                        .with(clock)
-                        .run(line.split(" +", -1));
+                variables.isEmpty()
+                        ? InProcessCommand.in(directory.resolve("console"))
+                                .with(clock)
+                                .run(arguments)
+                        : runSeparately(arguments);
         assertThat(result.status()).as(result.toString()).isEqualTo(status);
 
         return result.out() + result.err();
+    }
+
+    /// Starts without any configuration, as on a new computer.
+    private InProcessCommand.Result runSeparately(String... arguments) {
+        try {
+            var home = Files.createTempDirectory(directory, "home");
+            var log = home.resolve("log");
+            var process = SeparateCommand.start(home, log, List.of(arguments), variables);
+            try {
+                assertThat(process.waitFor(10, TimeUnit.MINUTES))
+                        .as(Files.readString(log))
+                        .isTrue();
+                return new InProcessCommand.Result(process.exitValue(), Files.readString(log), "");
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /// Removes what the testkit has set up, which leaves no pool and an empty default profile.
