@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /// Measures `pileus backup run` beside parallel runs of `incus export`, on two members of Incus,
@@ -26,8 +27,8 @@ import java.util.SplittableRandom;
 ///
 /// @param instances how many stopped containers share the data
 record BackupTimes(int instances, String compression, PrintWriter out) {
-    private static final int MEGABYTE = 1_000_000;
-    private static final Duration LIMIT = Duration.ofMinutes(30);
+    static final int MEGABYTE = 1_000_000;
+    static final Duration LIMIT = Duration.ofMinutes(30);
 
     void run(List<Integer> megabytes) {
         try (var cluster = IncusCluster.start(ClusterOptions.size(2))) {
@@ -61,20 +62,22 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
 
     private void fill(RealCluster cluster, int megabytes) throws IOException {
         var random = new SplittableRandom(1);
-        var noise = new byte[MEGABYTE / 4];
         for (int index = 0; index < instances; index++) {
-            var file =
-                    cluster.member(member(index))
-                            .stateDir()
-                            .resolve("containers/c" + index + "/rootfs/data");
-            try (var output = new FileOutputStream(file.toFile())) {
-                for (int written = 0; written < megabytes; written++) {
-                    random.nextBytes(noise);
-                    output.write(Arrays.copyOf(noise, MEGABYTE));
-                }
-            }
-            DurableFiles.sync(file);
+            var state = cluster.member(member(index)).stateDir();
+            fill(state.resolve("containers/c" + index + "/rootfs/data"), megabytes, random);
         }
+    }
+
+    /// Replaces a file with data of which a quarter is random.
+    static void fill(Path file, long megabytes, SplittableRandom random) throws IOException {
+        var noise = new byte[MEGABYTE / 4];
+        try (var output = new FileOutputStream(file.toFile())) {
+            for (int written = 0; written < megabytes; written++) {
+                random.nextBytes(noise);
+                output.write(Arrays.copyOf(noise, MEGABYTE));
+            }
+        }
+        DurableFiles.sync(file);
     }
 
     private void compare(int megabytes, StockHome stock, String remote, String target)
@@ -112,6 +115,12 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
 
     /// Runs the command through its launcher, and returns its peak resident memory in megabytes.
     static double backUp(Path home, String target, String... more) {
+        return backUp(home, target, home.resolve("backups").toString(), System.getenv(), more);
+    }
+
+    /// Does the same into any store, with exactly these environment variables.
+    static double backUp(
+            Path home, String target, String store, Map<String, String> variables, String... more) {
         var words =
                 new ArrayList<>(
                         List.of(
@@ -124,9 +133,9 @@ record BackupTimes(int instances, String compression, PrintWriter out) {
                                 "backup",
                                 "run",
                                 "--connect=" + target,
-                                "--to=" + home.resolve("backups")));
+                                "--to=" + store));
         words.addAll(List.of(more));
-        try (var command = RunningCommand.start(Command.of(words).in(System.getenv()))) {
+        try (var command = RunningCommand.start(Command.of(words).in(variables))) {
             long pid = Long.parseLong(command.awaitOutput("\\d+\n").group().strip());
             double peak = 0;
             while (ProcessHandle.of(pid).isPresent() && Retry.pause(Duration.ofMillis(50))) {

@@ -66,6 +66,9 @@ public final class BenchMain implements Runnable {
     @Option(names = "--backups", description = "only pileus backup run beside incus export")
     private boolean backups;
 
+    @Option(names = "--restic", description = "only the rows of --backups that use restic")
+    private boolean restic;
+
     @Option(names = "--pauses", description = "only a backup's pause beside the stock commands")
     private boolean pauses;
 
@@ -80,7 +83,8 @@ public final class BenchMain implements Runnable {
             names = "--archives",
             paramLabel = "N",
             defaultValue = "4",
-            description = "instances that share that size (default: ${DEFAULT-VALUE})")
+            description =
+                    "instances that share that size, or Debian containers (default: ${DEFAULT-VALUE})")
     private int archives;
 
     @Option(
@@ -116,8 +120,11 @@ public final class BenchMain implements Runnable {
 
     @Override
     public void run() {
-        if (backups) {
-            new BackupTimes(archives, compression, out).run(megabytes);
+        if (backups || restic) {
+            if (!restic) {
+                new BackupTimes(archives, compression, out).run(megabytes);
+            }
+            ResticTimes.run(archives, megabytes, out);
             return;
         }
         var results = new Results();
