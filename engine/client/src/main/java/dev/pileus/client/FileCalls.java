@@ -1,8 +1,10 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.sftp.SftpClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -295,6 +298,19 @@ public final class FileCalls {
                 discard(temporary);
             }
         }
+    }
+
+    /// Opens a connection to the instance's SFTP endpoint, hands it to `session`, and closes it. An
+    /// `UncheckedIOException` of the session counts as a failure of the connection.
+    public void overSftp(Consumer<Socket> session) {
+        sftp(socket -> {
+            try {
+                session.accept(socket);
+                return true;
+            } catch (UncheckedIOException failure) {
+                throw Objects.requireNonNull(failure.getCause());
+            }
+        });
     }
 
     private boolean sftp(Transfer.Conversation conversation) {

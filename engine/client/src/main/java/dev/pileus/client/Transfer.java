@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.client.internal.exports.DownloadReader;
+import dev.pileus.client.internal.sftp.SftpClient;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
