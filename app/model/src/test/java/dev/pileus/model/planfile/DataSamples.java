@@ -8,10 +8,12 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.backup.files.ArchivedTree;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
+import dev.pileus.model.internal.backup.putback.PutBackSamples;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.RestoreMapping;
@@ -131,6 +133,11 @@ final class DataSamples {
                                 "",
                                 "m3",
                                 false));
+        var archive =
+                ArchivedTree.instance(Map.of())
+                        .file("motd", "hello")
+                        .write(folder.resolve("files"));
+        var putBack = PutBackSamples.request(archive, "/motd");
         var policy = new RetentionPolicy(1, 0, 0, 0);
         var backup =
                 new BackupRequest(
@@ -154,6 +161,13 @@ final class DataSamples {
                                 proof,
                                 Planner.read(proof, sources, target()),
                                 Set.of("m3"),
+                                true),
+                        new Sample(
+                                "put-back",
+                                putBack,
+                                PutBackSamples.facts(
+                                        putBack, archive, source(), Map.of(), List.of()),
+                                Set.of("m2"),
                                 true),
                         new Sample(
                                 "backup",

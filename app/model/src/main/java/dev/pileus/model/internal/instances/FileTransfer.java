@@ -2,6 +2,8 @@ package dev.pileus.model.internal.instances;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.FileCalls.Entry;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -37,6 +39,16 @@ public final class FileTransfer {
     /// Joins a folder path in an instance and a file name.
     public static String within(String folder, String name) {
         return folder.endsWith("/") ? folder + name : folder + "/" + name;
+    }
+
+    /// Returns the paths at which an instance's disks other than the root disk are mounted.
+    public static List<String> disks(ClusterImage image, InstanceKey instance) {
+        return image.instance(instance).stream()
+                .flatMap(found -> found.expandedDevices().values().stream())
+                .filter(device -> "disk".equals(device.get("type")))
+                .map(device -> device.getOrDefault("path", "/"))
+                .filter(path -> !path.equals("/"))
+                .toList();
     }
 
     /// The result of an upload.

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.wiring;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.internal.backup.proof.BackupProof;
+import dev.pileus.model.internal.backup.putback.PutBackRequest;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
@@ -25,6 +26,7 @@ public final class RequestKinds {
                     BackupProof.class,
                     PruneRequest.class,
                     RestoreRequest.class,
+                    PutBackRequest.class,
                     TransferRequest.class,
                     VolumeTransferRequest.class,
                     FieldEdit.class, // forms

@@ -1,0 +1,104 @@
+package dev.pileus.model.internal.backup.putback;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.backup.files.ArchivedFile;
+import dev.pileus.model.internal.backup.files.FileIndex;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
+import dev.pileus.model.internal.backup.restore.RestoreSelection;
+import dev.pileus.model.internal.instances.FileTransfer;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A request to put files and folders of a backup back into an instance, at their paths.
+///
+/// @param archive `PROJECT/NAME` of the instance in the backup
+/// @param paths absolute, and below the root
+public record PutBackRequest(
+        BackupLocation from, String archive, InstanceKey instance, List<String> paths)
+        implements PlanRequest, Need<PutBackTask> {
+    public PutBackRequest {
+        paths = List.copyOf(paths);
+    }
+
+    @Override
+    public Subject subject() {
+        return new Entity.Instance(instance.project(), instance.name());
+    }
+
+    @Override
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of(this);
+    }
+
+    @Override
+    public Footprint touches(PlanFacts facts) {
+        return Footprint.of(Right.FILES, subject()).onMembersOf(subject(), facts.image());
+    }
+
+    @Override
+    public PlannedChange draft(PlanFacts facts) {
+        return PutBackPlan.of(this, facts.get(this), facts.image());
+    }
+
+    @Override
+    public boolean plansRemainder() {
+        return false;
+    }
+
+    @Override
+    public PutBackTask read(Sources sources, ClusterImage image) {
+        var backup =
+                BackupChoice.of(
+                                from,
+                                sources.book().directory(),
+                                RestoreSelection.EVERYTHING,
+                                sources.clock())
+                        .backup();
+        var index = FileIndex.scan(InstanceCopy.archive(backup, archive), _ -> {});
+        return read(index, sources.connection().api(), image);
+    }
+
+    /// Compares the instance with an archive whose index has been read; blocks.
+    public PutBackTask read(FileIndex index, ServerApi server, ClusterImage image) {
+        var files = server.instances().files(instance.project(), instance.name());
+        var disks = FileTransfer.disks(image, instance).stream().map(files::realPath).toList();
+        var comparison = comparison(index, disks);
+        return new PutBackTask(
+                instance,
+                index,
+                comparison,
+                PutBackTask.overSftp(server, instance, sftp -> comparison.compare(sftp::lstat)));
+    }
+
+    FileComparison comparison(FileIndex index, List<String> disks) {
+        var parents = new ArrayList<ArchivedFile>();
+        var chosen =
+                paths.stream()
+                        .sorted()
+                        .flatMap(path -> index.tree(path).stream())
+                        .distinct()
+                        .toList();
+        for (var wanted : paths) {
+            var path = index.find(wanted).path();
+            for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
+                parents.add(index.find(path.substring(0, end)));
+            }
+        }
+        return new FileComparison(
+                parents.stream().distinct().filter(one -> !chosen.contains(one)).toList(),
+                chosen,
+                disks);
+    }
+}
