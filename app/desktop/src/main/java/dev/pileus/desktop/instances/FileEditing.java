@@ -3,6 +3,7 @@ package dev.pileus.desktop.instances;
 import dev.pileus.client.FileCalls;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.files.TransferLine;
 import dev.pileus.desktop.instances.TextFile.Content;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

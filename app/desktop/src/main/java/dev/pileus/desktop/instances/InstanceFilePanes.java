@@ -1,11 +1,11 @@
 package dev.pileus.desktop.instances;
 
+import dev.pileus.desktop.backup.internal.BackupChooser;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.internal.instances.FileTransfer;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
-import java.util.List;
 
 /// Connects a [FilesPane] to an instance, for its page and for the separate window.
 final class InstanceFilePanes {
@@ -15,7 +15,7 @@ final class InstanceFilePanes {
         var files =
                 new FilesPane(
                         context.server().instances().files(instance.project(), instance.name()),
-                        () -> disks(context.image(), instance),
+                        () -> FileTransfer.disks(context.image(), instance),
                         context.tasks(),
                         context.shell().messages().get(),
                         shown,
@@ -24,6 +24,7 @@ final class InstanceFilePanes {
                         new FileQuestion.Guards(
                                 context.plans()::refuseIfReadOnly,
                                 context.plans()::productionQuestion));
+        new BackupChooser(context, files.browser(), instance, shown).install();
         var reported = context.lifetime().child();
         context.shell()
                 .unfinished()
@@ -38,15 +39,5 @@ final class InstanceFilePanes {
             }
         });
         return files;
-    }
-
-    /// Returns the paths at which an instance's disks other than the root disk are mounted.
-    private static List<String> disks(ClusterImage image, InstanceKey instance) {
-        return image.instance(instance).stream()
-                .flatMap(found -> found.expandedDevices().values().stream())
-                .filter(device -> "disk".equals(device.get("type")))
-                .map(device -> device.getOrDefault("path", "/"))
-                .filter(path -> !path.equals("/"))
-                .toList();
     }
 }

@@ -100,6 +100,11 @@ public final class UnfinishedWork {
         this.reveal = reveal;
     }
 
+    /// Brings the window to the front, for a dialog that was asked for in another one.
+    public void reveal() {
+        reveal.run();
+    }
+
     private void confirm(String buttonKey, List<Item> ending, Runnable proceed) {
         var losses =
                 ending.stream()

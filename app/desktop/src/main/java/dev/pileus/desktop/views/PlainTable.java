@@ -16,6 +16,7 @@ import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -28,6 +29,7 @@ public final class PlainTable<T> {
 
     private final TableView<T> view = new TableView<>();
     private final ObservableList<T> rows = FXCollections.observableArrayList();
+    private final ColumnFit fit;
 
     /// Creates an empty table.
     ///
@@ -47,7 +49,7 @@ public final class PlainTable<T> {
         view.getStyleClass().addAll("entity-table", "keyboard-home");
         VBox.setVgrow(view, Priority.ALWAYS);
 
-        var fit = new ColumnFit(view, new TextRuler(messages.language()), List.of());
+        fit = new ColumnFit(view, new TextRuler(messages.language()), List.of());
         for (var column : columns) {
             var shown = new ValueColumn<T, T>(column, messages, fit);
             shown.setCellValueFactory(cell -> new ReadOnlyObjectWrapper<>(cell.getValue()));
@@ -55,7 +57,7 @@ public final class PlainTable<T> {
             view.getColumns().add(shown);
         }
         view.getColumns().getFirst().setMinWidth(FIRST_WIDTH);
-        var links = links(messages.text(link), action);
+        var links = links("link", messages.text(link), action);
         view.getColumns().add(links);
         fit.install();
         fit.makeRoom(links, messages.text(link), TextRuler.Style.BOLD, LINK_PADDING);
@@ -79,20 +81,35 @@ public final class PlainTable<T> {
         }
     }
 
+    /// Adds a link to each row, before that of its action. Shift+Enter runs it too.
+    public void addLink(String id, String title, Consumer<T> action) {
+        var links = links(id, title, action);
+        view.getColumns().add(view.getColumns().size() - 1, links);
+        fit.makeRoom(links, title, TextRuler.Style.BOLD, LINK_PADDING);
+        view.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                press -> {
+                    if (press.getCode() == KeyCode.ENTER && press.isShiftDown()) {
+                        press.consume();
+                        selected().ifPresent(action);
+                    }
+                });
+    }
+
     private Optional<T> selected() {
         return Optional.ofNullable(view.getSelectionModel().getSelectedItem());
     }
 
-    private TableColumn<T, T> links(String title, Consumer<T> action) {
+    private TableColumn<T, T> links(String id, String title, Consumer<T> action) {
         var column = new TableColumn<T, T>("");
-        column.setId("link");
+        column.setId(id);
         column.setSortable(false);
         column.setCellValueFactory(cell -> new ReadOnlyObjectWrapper<>(cell.getValue()));
         column.setCellFactory(_ -> {
             var cell = Widgets.styled(new TableCell<T, T>(), "row-link");
             var link =
                     Widgets.link(
-                            view.getId() + "-link", title, () -> action.accept(cell.getItem()));
+                            view.getId() + "-" + id, title, () -> action.accept(cell.getItem()));
             link.setFocusTraversable(false);
             cell.graphicProperty().bind(cell.itemProperty().map(_ -> link));
             return cell;

@@ -112,11 +112,11 @@ class FilesIT {
             drop(pane, Files.writeString(here.resolve("etc"), "a file"));
             window.awaitSaid("A folder named /etc already exists here.");
 
-            pane.fetch("/site", back);
+            pane.browser().fetch("/site", back);
             window.awaitSaid("Saved as " + back + ".");
             assertThat(back.resolve("index.html")).hasContent("second");
             assertThat(back.resolve("bin/run")).hasContent("#!/bin/sh").isExecutable();
-            pane.fetch("/site", back);
+            pane.browser().fetch("/site", back);
             window.awaitSaid(back + " already exists.");
 
             window.look("/nowhere");
@@ -145,7 +145,7 @@ class FilesIT {
             window.photograph("files-" + cluster.getClass().getSimpleName());
 
             var copies = Files.createDirectory(here.resolve("copies"));
-            Desktop.act(() -> pane.fetch(List.of("/site", "/site/index.html"), copies));
+            Desktop.act(() -> pane.browser().fetch(List.of("/site", "/site/index.html"), copies));
             window.awaitSaid("Saved as " + copies + ".");
             assertThat(copies.resolve("site/bin/run")).hasContent("#!/bin/sh");
             assertThat(copies.resolve("index.html")).hasContent("edited in the console");
@@ -188,10 +188,10 @@ class FilesIT {
         var script = "cd $0 && mkfifo pipe && echo > $(printf 'caf\\351')";
         Command.of("sh", "-c", script, rootfs(cluster).resolve("odd").toString()).output();
         var copy = here.resolve("odd-copy");
-        pane.fetch("/odd", copy);
+        pane.browser().fetch("/odd", copy);
         window.awaitSaid("without /odd/caf\uFFFD, /odd/pipe.");
         assertThat(copy.resolve("empty")).isEmptyFile();
-        pane.fetch("/odd/pipe", here.resolve("pipe"));
+        pane.browser().fetch("/odd/pipe", here.resolve("pipe"));
         window.awaitSaid("is not a regular file");
         renamesWhatWindowsCannotHold(pane, cluster);
     }
@@ -217,7 +217,7 @@ class FilesIT {
         }
         try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
             var chosen = windows.getPath("C:\\work");
-            Desktop.act(() -> pane.fetch(List.of("/names"), chosen));
+            Desktop.act(() -> pane.browser().fetch(List.of("/names"), chosen));
             window.awaitSaid("Saved as C:\\work\\names. Renamed");
             names.forEach(
                     (name, local) -> assertThat(chosen.resolve("names/" + local)).hasContent(name));
@@ -225,7 +225,8 @@ class FilesIT {
                     .hasLineCount(6)
                     .contains("/names/xt_mark.h → xt_mark (2).h");
 
-            Desktop.act(() -> pane.fetch(List.of("/names/xt_MARK.h", "/names/xt_mark.h"), chosen));
+            Desktop.act(() ->
+                    pane.browser().fetch(List.of("/names/xt_MARK.h", "/names/xt_mark.h"), chosen));
             window.awaitSaid("Saved as C:\\work. Renamed");
             assertThat(chosen.resolve("xt_MARK.h")).hasContent("xt_MARK.h");
             assertThat(chosen.resolve("xt_mark (2).h")).hasContent("xt_mark.h");
@@ -234,7 +235,8 @@ class FilesIT {
 
     private void keepsLocalFiles(FilesPane pane, Path copies) throws IOException {
         var mine = Files.writeString(copies.resolve("index.html"), "mine");
-        Desktop.act(() -> pane.fetch(List.of("/site/bin/run", "/site/index.html"), copies));
+        Desktop.act(
+                () -> pane.browser().fetch(List.of("/site/bin/run", "/site/index.html"), copies));
         window.awaitSaid(mine + " already exists.");
         assertThat(mine).hasContent("mine");
         assertThat(copies.resolve("run")).doesNotExist();
@@ -272,7 +274,7 @@ class FilesIT {
         }
         var folder = Files.createDirectory(here.resolve("downloads"));
         var mine = Files.writeString(folder.resolve("endless"), "mine");
-        Desktop.act(() -> pane.fetch("/endless", mine));
+        Desktop.act(() -> pane.browser().fetch("/endless", mine));
         window.awaitSaid("MiB");
         Desktop.act(() -> ((Button) window.find("#files-stop")).fire());
         window.awaitSaid("Stopped.");
@@ -307,7 +309,7 @@ class FilesIT {
         var gestures =
                 List.<Runnable>of(
                         () -> drop(pane, upload),
-                        () -> Desktop.act(() -> pane.fetch("/site/index.html", download)),
+                        () -> Desktop.act(() -> pane.browser().fetch("/site/index.html", download)),
                         delete);
         window.look("/site");
         window.awaitNames("index.html");

@@ -92,6 +92,10 @@ record BackupPage(StoredBackup backup, BackupSummary summary, Messages messages)
                         Phrase.of("backups.restore"),
                         item -> actions.restore(backup, Optional.of(item)),
                         messages);
+        table.addLink(
+                "files",
+                messages.text("putback.browse"),
+                item -> ArchiveView.browse(actions.context(), backup, item));
         table.node()
                 .setPlaceholder(Widgets.label(messages.text("backups.items.none"), "quiet-text"));
 

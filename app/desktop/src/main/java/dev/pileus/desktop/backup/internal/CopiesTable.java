@@ -32,6 +32,10 @@ final class CopiesTable {
                         Phrase.of("backups.restore"),
                         copy -> actions.restore(copy.backup(), Optional.of(copy.item())),
                         messages);
+        table.addLink(
+                "files",
+                messages.text("putback.browse"),
+                copy -> ArchiveView.browse(actions.context(), copy.backup(), copy.item()));
         table.node().setAccessibleText(messages.text("proof.copies"));
         table.node().getStyleClass().remove("keyboard-home");
         remedy = Widgets.uncut(messages.text("proof.capture.remedy"), "quiet-text");

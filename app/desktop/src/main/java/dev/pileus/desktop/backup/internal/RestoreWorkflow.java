@@ -82,6 +82,12 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
         watch(List.of(extent, project, name, starts, settings));
     }
 
+    /// Suggests another name for the item.
+    RestoreWorkflow named(String suggestion) {
+        name.set(suggestion);
+        return this;
+    }
+
     @Override
     public Phrase title() {
         return Phrase.of("backups.restore.title", context.clusterName());

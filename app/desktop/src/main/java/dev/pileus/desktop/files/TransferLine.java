@@ -1,4 +1,4 @@
-package dev.pileus.desktop.instances;
+package dev.pileus.desktop.files;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
@@ -24,7 +24,7 @@ import javafx.scene.layout.VBox;
 
 /// The status line of the files tab: shows results and the progress of transfers, with a button to
 /// cancel them. Transfers continue when the tab is closed.
-final class TransferLine {
+public final class TransferLine {
     private static final long PER_MESSAGE = 1 << 20;
 
     private final Tasks tasks;
@@ -41,12 +41,13 @@ final class TransferLine {
     private Lifetime running = new Lifetime();
 
     private int moving;
+    private int reading;
 
     /// Creates the status line of a files tab.
     ///
     /// @param connection the lifetime of transfers
     /// @param report receives failures once the tab is closed
-    TransferLine(
+    public TransferLine(
             Tasks tasks,
             Messages messages,
             Lifetime shown,
@@ -75,20 +76,20 @@ final class TransferLine {
         node = new VBox(8, line, details);
     }
 
-    Node node() {
+    public Node node() {
         return node;
     }
 
     private void count(int more) {
         moving += more;
-        Widgets.show(stop, moving > 0);
+        Widgets.show(stop, moving + reading > 0);
     }
 
-    boolean isMoving() {
+    public boolean isMoving() {
         return moving > 0;
     }
 
-    void say(Phrase what) {
+    public void say(Phrase what) {
         said.setText(messages.text(what));
         Widgets.show(details, false);
     }
@@ -107,7 +108,7 @@ final class TransferLine {
     }
 
     /// Shows a failure, and also passes it to `report` if the tab is closed.
-    void fail(Phrase why) {
+    public void fail(Phrase why) {
         say(why);
         if (shown.hasEnded()) {
             report.accept(new IllegalStateException(messages.text(why)));
@@ -116,7 +117,7 @@ final class TransferLine {
 
     /// Returns a listener for the number of bytes transferred, which updates the line at most once
     /// per MiB.
-    LongConsumer progress(String name, OptionalLong size) {
+    public LongConsumer progress(String name, OptionalLong size) {
         var told = new AtomicLong();
         FxThread.later(() -> sayProgress(name, 0, size));
         return done -> {
@@ -128,7 +129,7 @@ final class TransferLine {
     }
 
     private void sayProgress(String name, long done, OptionalLong size) {
-        if (moving > 0) {
+        if (moving + reading > 0) {
             var bytes = new Phrase.Bytes(done);
             // Omits the total size if it is unknown or 0, which files in /proc report.
             say(
@@ -143,24 +144,64 @@ final class TransferLine {
     }
 
     /// Runs a transfer that the user can stop.
-    <T> void transfer(
+    public <T> void transfer(
             String title,
             Callable<T> work,
             Consumer<? super T> done,
             Consumer<? super Throwable> failed) {
+        var transfer = connection.child();
+        count(1);
+        transfer.atEnd(() -> count(-1));
+        run(title, transfer, work, done, failed, () -> fail(Phrase.of("instances.files.stopped")));
+    }
+
+    /// Runs work that changes nothing, and so ends silently with its owner.
+    ///
+    /// @param cancelled runs if the user stops it
+    public <T> void read(
+            Lifetime owner,
+            Callable<T> work,
+            Consumer<? super T> done,
+            Consumer<? super Throwable> failed,
+            Runnable cancelled) {
+        var read = owner.child();
+        reading++;
+        count(0);
+        read.atEnd(() -> {
+            reading--;
+            count(0);
+        });
+        run(
+                "read files",
+                read,
+                work,
+                done,
+                failed,
+                () -> {
+                    if (!owner.hasEnded()) {
+                        say(Phrase.of("putback.stopped"));
+                        cancelled.run();
+                    }
+                });
+    }
+
+    private <T> void run(
+            String title,
+            Lifetime transfer,
+            Callable<T> work,
+            Consumer<? super T> done,
+            Consumer<? super Throwable> failed,
+            Runnable stopped) {
         if (running.hasEnded()) {
             running = new Lifetime();
         }
-        var transfer = connection.child();
         running.atEnd(transfer::close);
         var over = new AtomicBoolean();
         transfer.atEnd(() -> {
-            count(-1);
             if (!over.get()) {
-                fail(Phrase.of("instances.files.stopped"));
+                stopped.run();
             }
         });
-        count(1);
         tasks.start(
                 title,
                 transfer,
