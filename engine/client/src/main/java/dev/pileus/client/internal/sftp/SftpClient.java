@@ -156,7 +156,8 @@ public final class SftpClient {
         request(type, file, ATTR_PERMISSIONS | ATTR_TIMES, wanted.permissions(), time, time);
     }
 
-    /// Writes a file that must not exist. Only root can open it until it is complete.
+    /// Writes a file that must not exist, with mode 0600 until it is complete. Sets that twice,
+    /// since older servers ignore the mode with which a file is opened.
     public void create(String path, InputStream content, FileAttributes wanted) throws IOException {
         try (var file = open(path, FXF_WRITE_CREAT_EXCL)) {
             request(FXP_FSETSTAT, file.handle, ATTR_PERMISSIONS, 0600);
@@ -202,7 +203,7 @@ public final class SftpClient {
     }
 
     private OpenFile open(String path, int flags) throws IOException {
-        return new OpenFile(request(FXP_OPEN, path, flags, 0).read(SftpClient::bytes));
+        return new OpenFile(request(FXP_OPEN, path, flags, ATTR_PERMISSIONS, 0600).read(SftpClient::bytes));
     }
 
     private final class OpenFile implements AutoCloseable {

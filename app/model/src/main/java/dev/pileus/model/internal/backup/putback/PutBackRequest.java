@@ -84,14 +84,9 @@ public record PutBackRequest(
 
     FileComparison comparison(FileIndex index, List<String> disks) {
         var parents = new ArrayList<ArchivedFile>();
-        var chosen =
-                paths.stream()
-                        .sorted()
-                        .flatMap(path -> index.tree(path).stream())
-                        .distinct()
-                        .toList();
-        for (var wanted : paths) {
-            var path = index.find(wanted).path();
+        var real = paths.stream().map(path -> index.find(path).path()).sorted().toList();
+        var chosen = real.stream().flatMap(path -> index.tree(path).stream()).distinct().toList();
+        for (var path : real) {
             for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
                 parents.add(index.find(path.substring(0, end)));
             }

@@ -57,6 +57,7 @@ class PutBackIT {
             head -c 3000000 /dev/urandom >large; : >empty; ln large twin; ln -s same link; ln -s same gone
             chown 33:34 changed deleted reowned logs; chmod 640 changed reowned; chmod 750 logs
             touch -t 202001020304 changed
+            mkdir -p /bits/setgid /bits/sticky; chmod 2775 /bits/setgid; chmod 1777 /bits/sticky
             """;
     private static final String HARM =
             """
@@ -140,19 +141,21 @@ class PutBackIT {
             assertThat(ENGLISH.text(finding.text()))
                     .endsWith(": /srv/site/changed, /srv/site/reowned");
 
-            inside(cluster, HARM + "echo new >/program; chmod 4755 /program");
+            inside(cluster, HARM + "echo new >/program; chmod 4755 /program; rm -r /bits");
             cluster.client("stop", "web", "--force");
             run(sources, plan(sources, request("/srv/site")));
-            var program = plan(sources, request("/program"));
+            var program = plan(sources, request("/program", "/bits"));
             if (setsSetuid) {
                 run(sources, program);
             } else {
-                assertFails(sources, program, "/program");
+                assertFails(sources, program, "/bits/setgid, /bits/sticky, /program");
             }
             cluster.client("start", "web");
             assertThat(inside(cluster, STATE)).isEqualTo(saved);
             assertThat(inside(cluster, "stat -c '%u %a' /program; cat /program").strip())
                     .isEqualTo("33 4755\n" + (setsSetuid ? "old" : "new"));
+            assertThat(inside(cluster, "stat -c %a /bits/*").strip())
+                    .isEqualTo(setsSetuid ? "2775\n1777" : "775\n777");
         }
     }
 
@@ -170,12 +173,12 @@ class PutBackIT {
         archive.backup().mark(false);
     }
 
-    private PutBackRequest request(String path) {
+    private PutBackRequest request(String... paths) {
         return new PutBackRequest(
                 new BackupLocation(folder, "latest", ""),
                 "default/web",
                 new InstanceKey("default", "web"),
-                List.of(path));
+                List.of(paths));
     }
 
     private static PlannedChange plan(Sources sources, PlanRequest request)

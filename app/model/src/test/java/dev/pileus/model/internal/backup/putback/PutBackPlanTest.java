@@ -86,6 +86,14 @@ class PutBackPlanTest {
     }
 
     @Test
+    void keepsAFileThatIsAlsoChosenThroughALink() throws IOException {
+        tree.file("srv/site/index", "1").link("app", "srv/site");
+
+        assertThat(rows(plan("/app/index", "/srv")))
+                .containsExactly("/srv Create", "/srv/site Create", "/srv/site/index Create");
+    }
+
+    @Test
     void refusesToWriteThroughALinkAbove() throws IOException {
         tree.file("srv/site/index", "1");
         has("/srv", LINK | 0777);
