@@ -81,7 +81,7 @@ public final class FileBrowser {
         VBox.setVgrow(node, Priority.ALWAYS);
         source.subscribe(now -> {
             listing.close();
-            table.clear();
+            table.clear(now.isPresent());
             tools.setDisable(now.isEmpty());
             reload();
         });

@@ -58,9 +58,11 @@ final class FileTable extends TableView<Map.Entry<String, Entry>> {
     }
 
     /// Shows no folder.
-    void clear() {
+    ///
+    /// @param waiting whether one is being listed
+    void clear(boolean waiting) {
         show(List.of());
-        setPlaceholder(new Label("…"));
+        setPlaceholder(new Label(waiting ? "…" : ""));
     }
 
     /// Shows a folder's entries in the sort order that the user has chosen, by default as they are.

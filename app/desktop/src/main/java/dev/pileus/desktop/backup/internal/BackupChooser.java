@@ -11,14 +11,13 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.putback.InstanceCopy;
-import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -110,8 +109,11 @@ public final class BackupChooser {
         if (locations.isEmpty() && choice.getItems().size() == 1 && notes.isEmpty()) {
             said.setText(messages.text("putback.unknown"));
         }
-        var configuration = context.plans().sources().book().directory();
-        locations.forEach(text -> search(text, () -> BackupStores.of(text, configuration), false));
+        locations.forEach(text -> search(text, false));
+    }
+
+    private Path configuration() {
+        return context.plans().sources().book().directory();
     }
 
     private void askForStore() {
@@ -122,29 +124,30 @@ public final class BackupChooser {
                 close ->
                         new BackupFolderWorkflow(
                                 context.tasks(),
-                                folder -> {
+                                configuration(),
+                                text -> {
                                     close.run();
-                                    var store =
-                                            new dev.pileus.model.internal.backup.store.BackupFolder(
-                                                    folder);
-                                    search(store.location(), () -> store, true);
+                                    search(text, true);
                                 }));
     }
 
     /// Adds the copies in a store to the list.
     ///
     /// @param open whether to show the newest of them
-    private void search(String location, Supplier<BackupStore> store, boolean open) {
+    private void search(String location, boolean open) {
         var wanted = identity();
         if (wanted.isEmpty() || SEARCHING.equals(notes.put(location, SEARCHING))) {
             return;
         }
         sayNotes();
+        var configuration = configuration();
         context.tasks()
                 .start(
                         "find the backups of an instance",
                         shown,
-                        () -> InstanceCopy.find(store.get(), wanted.get()),
+                        () ->
+                                InstanceCopy.find(
+                                        BackupStores.of(location, configuration), wanted.get()),
                         copies -> {
                             notes.compute(
                                     location,

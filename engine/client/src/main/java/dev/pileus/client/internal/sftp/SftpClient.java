@@ -203,7 +203,8 @@ public final class SftpClient {
     }
 
     private OpenFile open(String path, int flags) throws IOException {
-        return new OpenFile(request(FXP_OPEN, path, flags, ATTR_PERMISSIONS, 0600).read(SftpClient::bytes));
+        return new OpenFile(
+                request(FXP_OPEN, path, flags, ATTR_PERMISSIONS, 0600).read(SftpClient::bytes));
     }
 
     private final class OpenFile implements AutoCloseable {
