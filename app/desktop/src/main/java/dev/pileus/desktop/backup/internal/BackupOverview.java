@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The cards and warnings above the list of backups. It is drawn again only if it differs.
@@ -142,10 +143,12 @@ record BackupOverview(List<Card> cards, List<Remark> warnings) {
             fact.setGraphic(Widgets.dot(card.tone()));
         }
         var title = messages.text(card.titleKey()).toUpperCase(messages.language().locale());
+        var caption = Widgets.label(title, "backup-caption");
+        caption.setMinWidth(Region.USE_PREF_SIZE);
         var box =
                 new VBox(
                         3,
-                        Widgets.label(title, "backup-caption"),
+                        caption,
                         fact,
                         Widgets.uncut(messages.text(card.detail()), "quiet-text"));
         Widgets.stretch(box);
