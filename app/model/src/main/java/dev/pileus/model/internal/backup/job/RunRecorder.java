@@ -7,6 +7,7 @@ import dev.pileus.model.internal.backup.job.RecordedRun.Result;
 import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,20 +102,28 @@ public final class RunRecorder implements AutoCloseable {
                         .filter(one -> one.reason().isFault())
                         .map(one -> one.remark().sentences())
                         .findFirst();
-        var left = backup.store().names();
-        var deleted =
-                journal.file().read().stream()
-                        .flatMap(content -> content.runs().stream())
-                        .filter(one ->
-                                one.folder().equals(run.folder()) && !left.contains(one.backup()))
-                        .collect(Collectors.toSet());
         end(
                 run.ended(
                                 backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,
                                 backup.name(),
                                 lacking)
                         .adding(ResticStore.added(backup).orElse(0)),
-                deleted);
+                deleted(backup.store()));
+    }
+
+    /// Returns the runs whose backups have left a store. Lists it only if one is in doubt.
+    private Set<RecordedRun> deleted(BackupStore store) {
+        var doubtful =
+                journal.file().read().stream()
+                        .flatMap(content -> content.runs().stream())
+                        .filter(one -> one.folder().equals(run.folder()) && !one.backup().isEmpty())
+                        .filter(one -> !store.holds(one.backup()))
+                        .collect(Collectors.toCollection(HashSet::new));
+        if (!doubtful.isEmpty()) {
+            var left = store.names();
+            doubtful.removeIf(one -> left.contains(one.backup()));
+        }
+        return doubtful;
     }
 
     /// Records a test that has passed.
