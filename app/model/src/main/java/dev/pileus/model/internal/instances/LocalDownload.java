@@ -56,10 +56,11 @@ public abstract class LocalDownload {
         }
     }
 
-    /// Fails if the target exists, unless it is a file that may be replaced.
+    /// Fails if the target exists, unless it is a file that may be replaced. A link never is: it
+    /// could be `/dev/stdout`, and the file behind it would keep its old content.
     public static void requireFree(Path target, boolean overwrite) throws IOException {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
-                && !(overwrite && Files.isRegularFile(target))) {
+                && !(overwrite && Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))) {
             throw new FileAlreadyExistsException(target.toString());
         }
     }

@@ -127,6 +127,17 @@ class LocalExtractionTest {
     }
 
     @Test
+    void neverReplacesALink() throws IOException {
+        web.file("a", "theirs");
+        var old = Files.writeString(outside.resolve("old"), "mine");
+        var link = Files.createSymbolicLink(place.resolve("link"), old);
+
+        assertThatThrownBy(() -> extraction().to("/a", link, true))
+                .isInstanceOf(FileAlreadyExistsException.class);
+        assertThat(link).isSymbolicLink().hasContent("mine");
+    }
+
+    @Test
     void keepsAFileThatAppearsMeanwhile() throws IOException {
         var index = FileIndex.scan(web.file("a", "theirs").write(backups), _ -> {});
         var target = place.resolve("a");
