@@ -64,7 +64,8 @@ public record BackupFolder(Path path) implements BackupStore {
         return Files.isDirectory(path);
     }
 
-    /// Refuses a folder whose parent is missing, as that of an unmounted disk is.
+    /// Refuses a folder whose parent is missing, as that of an unmounted disk is, and a first
+    /// backup into a repository whose `restic:` was forgotten.
     @Override
     public Optional<Remark> obstacle() {
         var existing =
@@ -74,6 +75,12 @@ public record BackupFolder(Path path) implements BackupStore {
                     Remark.danger(
                             Files.exists(existing) ? "backup.folder.file" : "backup.file.missing",
                             existing.toString()));
+        }
+        if (Files.isRegularFile(path.resolve("config"))
+                && Files.isDirectory(path.resolve("keys"))
+                && Files.isDirectory(path.resolve("snapshots"))
+                && names().isEmpty()) {
+            return Optional.of(Remark.danger("backup.folder.repository", location()));
         }
         return Files.isWritable(existing)
                 ? Optional.empty()

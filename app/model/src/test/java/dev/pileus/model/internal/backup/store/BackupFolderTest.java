@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.text.Remark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,21 @@ class BackupFolderTest extends BackupStoreContract {
         assertThat(new BackupFolder(backup).single())
                 .map(StoredBackup::state)
                 .hasValue(StoredBackup.State.DAMAGED);
+    }
+
+    @Test
+    void refusesARepositoryWhosePrefixWasForgotten() throws IOException {
+        var repository = new BackupFolder(folder);
+        Files.createFile(folder.resolve("config"));
+        Files.createDirectory(folder.resolve("snapshots"));
+        assertThat(repository.obstacle()).isEmpty();
+
+        Files.createDirectory(folder.resolve("keys"));
+        assertThat(repository.obstacle())
+                .hasValue(Remark.danger("backup.folder.repository", folder.toString()));
+
+        Files.createDirectory(folder.resolve("20260104T020000Z"));
+        assertThat(repository.obstacle()).isEmpty();
     }
 
     private Path foreign() {
