@@ -13,9 +13,11 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.internal.backup.job.BackupRequest;
+import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
@@ -35,6 +37,8 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.RealRestic;
+import dev.pileus.testkit.ResticRepository;
 import dev.pileus.trust.ClientCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +106,31 @@ class PutBackIT {
     void onOurEngine() throws Exception {
         try (var cluster = PileusCluster.start(ClusterOptions.size(1))) {
             exercise(cluster, true);
+        }
+    }
+
+    @Test
+    @RealIncus
+    @RealRestic
+    void fromAResticRepository() throws Exception {
+        var repository = new ResticRepository(folder);
+        var store = repository.location();
+        ResticStore.of(store, home, repository.variables()).access().save();
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            cluster.launch("web", "m1");
+            inside(cluster, SET_UP);
+            var saved = inside(cluster, STATE);
+            var sources = connect(cluster);
+            try (var _ = sources.connection()) {
+                var settings =
+                        new BackupSettings(store, BackupScope.EVERYTHING, "", Consistency.DEFAULT);
+                run(sources, plan(sources, new BackupRequest(settings, RetentionPolicy.KEEP_ALL)));
+                inside(cluster, HARM + "rm moved");
+
+                run(sources, plan(sources, requestFrom(store, "/srv/site")));
+
+                assertThat(inside(cluster, STATE)).isEqualTo(saved);
+            }
         }
     }
 
@@ -174,8 +203,12 @@ class PutBackIT {
     }
 
     private PutBackRequest request(String... paths) {
+        return requestFrom(folder.toString(), paths);
+    }
+
+    private static PutBackRequest requestFrom(String store, String... paths) {
         return new PutBackRequest(
-                new BackupLocation(folder, "latest", ""),
+                new BackupLocation(store, "latest", ""),
                 "default/web",
                 new InstanceKey("default", "web"),
                 List.of(paths));
