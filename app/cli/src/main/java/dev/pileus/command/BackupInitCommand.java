@@ -1,7 +1,6 @@
 package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.Repositories;
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -32,7 +31,7 @@ final class BackupInitCommand extends ConsoleCommand {
         if (!ResticLocation.matches(to)) {
             throw new CommandFailure(Phrase.of("backupjob.init.folder"), CommandFailure.USAGE);
         }
-        var location = BackupStores.of(to, invocation.directory()).location();
+        var location = BackupLocationOptions.store(to, invocation).location();
         invocation.println(Phrase.of("backupjob.init.warning"));
         ConsentPrompt.confirm(
                 invocation,

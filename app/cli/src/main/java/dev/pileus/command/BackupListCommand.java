@@ -1,7 +1,6 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -40,7 +39,7 @@ final class BackupListCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupStores.of(from, invocation.directory());
+        var folder = BackupLocationOptions.store(from, invocation);
         var backups =
                 id.isEmpty()
                         ? folder.list()

@@ -1,9 +1,12 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
-import java.nio.file.Path;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.StoreException;
+import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -37,10 +40,18 @@ final class BackupLocationOptions {
         return new BackupLocation(absolute(from, invocation), id.orElse(defaultId), cluster);
     }
 
+    /// Returns the store that an option names. A text that can name none is wrong usage.
+    static BackupStore store(String typed, Invocation invocation) {
+        try {
+            return BackupStores.of(typed, invocation.directory());
+        } catch (InvalidPathException | StoreException refused) {
+            throw new CommandFailure(ErrorTexts.of(refused), CommandFailure.USAGE);
+        }
+    }
+
     /// Leaves `..` in a folder's path to the system, since it may follow a link.
-    static String absolute(String store, Invocation invocation) {
-        return ResticLocation.matches(store)
-                ? BackupStores.of(store, invocation.directory()).location()
-                : Path.of(store).toAbsolutePath().toString();
+    static String absolute(String typed, Invocation invocation) {
+        var store = store(typed, invocation);
+        return store instanceof BackupFolder folder ? folder.path().toString() : store.location();
     }
 }

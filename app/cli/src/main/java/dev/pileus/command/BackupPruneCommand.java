@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupOwners;
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -49,7 +48,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         if (keep.policy().keepsAll() || from.isEmpty()) {
             throw new CommandFailure(Phrase.of("retention.cli.noPolicy"), CommandFailure.USAGE);
         }
-        var folder = BackupStores.of(from, invocation.directory());
+        var folder = BackupLocationOptions.store(from, invocation);
         var owners = new BackupOwners(new BackupJournals(invocation.directory()));
         var chosen = chosen(folder.stream(), owners);
         var retention =

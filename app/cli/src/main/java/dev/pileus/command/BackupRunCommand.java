@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupRequest;
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.text.Phrase;
 import picocli.CommandLine.Command;
@@ -82,7 +81,7 @@ final class BackupRunCommand extends ConsoleCommand {
                         .find(connect.resolve(invocation))
                         .ifPresent(journal ->
                                 journal.recordFailure(
-                                        BackupStores.of(to, invocation.directory()),
+                                        BackupLocationOptions.store(to, invocation),
                                         settings.scope(),
                                         failure.words(),
                                         invocation.clock().instant()));

@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -32,7 +31,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupStores.of(from, invocation.directory());
+        var folder = BackupLocationOptions.store(from, invocation);
         var backups =
                 ids.isEmpty()
                         ? folder.list()
