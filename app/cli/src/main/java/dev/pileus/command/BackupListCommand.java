@@ -39,7 +39,7 @@ final class BackupListCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupLocationOptions.store(from, invocation);
+        var folder = BackupLocationOptions.source(from, invocation);
         var backups =
                 id.isEmpty()
                         ? folder.list()

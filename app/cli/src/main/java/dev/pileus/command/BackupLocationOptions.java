@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
@@ -37,6 +38,7 @@ final class BackupLocationOptions {
     String cluster = "";
 
     BackupLocation location(String defaultId, Invocation invocation) {
+        var _ = source(from, invocation);
         return new BackupLocation(absolute(from, invocation), id.orElse(defaultId), cluster);
     }
 
@@ -47,6 +49,15 @@ final class BackupLocationOptions {
         } catch (InvalidPathException | StoreException refused) {
             throw new CommandFailure(ErrorTexts.of(refused), CommandFailure.USAGE);
         }
+    }
+
+    /// Returns the store to read, and refuses a repository whose `restic:` was forgotten.
+    static BackupStore source(String typed, Invocation invocation) {
+        var store = store(typed, invocation);
+        if (store instanceof BackupFolder folder && folder.isRepository()) {
+            throw new CommandFailure(Phrase.of("backup.folder.prefix", store.location()));
+        }
+        return store;
     }
 
     /// Leaves `..` in a folder's path to the system, since it may follow a link.

@@ -48,7 +48,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         if (keep.policy().keepsAll() || from.isEmpty()) {
             throw new CommandFailure(Phrase.of("retention.cli.noPolicy"), CommandFailure.USAGE);
         }
-        var folder = BackupLocationOptions.store(from, invocation);
+        var folder = BackupLocationOptions.source(from, invocation);
         var owners = new BackupOwners(new BackupJournals(invocation.directory()));
         var chosen = chosen(folder.stream(), owners);
         var retention =

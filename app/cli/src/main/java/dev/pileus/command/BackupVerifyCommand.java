@@ -31,7 +31,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
-        var folder = BackupLocationOptions.store(from, invocation);
+        var folder = BackupLocationOptions.source(from, invocation);
         var backups =
                 ids.isEmpty()
                         ? folder.list()

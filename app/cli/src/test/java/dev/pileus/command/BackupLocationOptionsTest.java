@@ -2,6 +2,8 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,19 @@ class BackupLocationOptionsTest {
         assertThat(refusal(command, "restic:rest:http://me:hunter2@127.0.0.1:1/", 2))
                 .contains("contains a password")
                 .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"list", "verify", "prune --keep-last=1", "restore", "test", "extract --instance=web --list /"})
+    void namesTheForgottenPrefixOfARepository(String command) throws IOException {
+        var repository = Files.createDirectory(home.resolve("repository"));
+        Files.createFile(repository.resolve("config"));
+        Files.createDirectory(repository.resolve("keys"));
+        Files.createDirectory(repository.resolve("snapshots"));
+
+        assertThat(refusal(command + " --from", repository.toString(), 1))
+                .contains("Write restic:" + repository);
     }
 
     private String refusal(String command, String location, int status) {

@@ -76,10 +76,7 @@ public record BackupFolder(Path path) implements BackupStore {
                             Files.exists(existing) ? "backup.folder.file" : "backup.file.missing",
                             existing.toString()));
         }
-        if (Files.isRegularFile(path.resolve("config"))
-                && Files.isDirectory(path.resolve("keys"))
-                && Files.isDirectory(path.resolve("snapshots"))
-                && names().isEmpty()) {
+        if (isRepository()) {
             return Optional.of(Remark.danger("backup.folder.repository", location()));
         }
         return Files.isWritable(existing)
@@ -89,6 +86,14 @@ public record BackupFolder(Path path) implements BackupStore {
                                 "backup.folder.unwritable",
                                 existing.toString(),
                                 Phrase.of("exports.file.denied")));
+    }
+
+    /// Returns whether this is a restic repository, and holds no backup as a folder.
+    public boolean isRepository() {
+        return Files.isRegularFile(path.resolve("config"))
+                && Files.isDirectory(path.resolve("keys"))
+                && Files.isDirectory(path.resolve("snapshots"))
+                && names().isEmpty();
     }
 
     @Override
