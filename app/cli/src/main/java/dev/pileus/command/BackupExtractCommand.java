@@ -113,6 +113,7 @@ final class BackupExtractCommand extends ConsoleCommand {
                                 onDamage(archive, damage, invocation);
                             });
             line.clear();
+            index.skipped().forEach(name -> invocation.warn(Phrase.of("extract.skipped", name)));
             if (target.isPresent()) {
                 save(new LocalExtraction(index, progress), target.get(), line, invocation);
             } else if (list) {

@@ -106,6 +106,15 @@ class BackupExtractTest {
     }
 
     @Test
+    void namesAnEntryThatLeavesItsFolder() throws IOException {
+        var name = "backup/container/rootfs/var/../var/log";
+        Command.of("tar", "-C", home.toString(), "-Prf", archive().toString(), name).output();
+        describe(Json.mapper().convertValue(Map.of(), Instance.class), null);
+
+        assertThat(extract("--instance=web / --output=PLACE").err()).contains("“..”: " + name);
+    }
+
+    @Test
     void listsAFolder() {
         assertThat(extract("--instance=web /etc --list").out().lines())
                 .containsExactly(

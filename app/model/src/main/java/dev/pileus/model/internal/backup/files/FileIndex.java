@@ -31,6 +31,7 @@ public final class FileIndex {
     private final ItemArchive source;
     private final Found root;
     private final Map<Integer, byte[]> kept;
+    private final List<String> skipped;
     private final Consumer<Phrase> onDamage;
 
     private record Found(IndexNode node, ArchivedFile file) {
@@ -42,11 +43,12 @@ public final class FileIndex {
     private FileIndex(
             ItemArchive source,
             IndexNode root,
-            Map<Integer, byte[]> kept,
+            IndexBuilder builder,
             Consumer<Phrase> onDamage) {
         this.source = source;
         this.root = new Found(root, root.in("/"));
-        this.kept = kept;
+        this.kept = builder.kept();
+        this.skipped = builder.skipped();
         this.onDamage = onDamage;
     }
 
@@ -86,13 +88,18 @@ public final class FileIndex {
         var root =
                 builder.finish()
                         .orElseThrow(() -> failure("extract.noFiles", source.item().file()));
-        var index = new FileIndex(source, root, builder.kept(), onDamage);
+        var index = new FileIndex(source, root, builder, onDamage);
         builder.attachDisks(index);
         return index;
     }
 
     public ItemArchive source() {
         return source;
+    }
+
+    /// Returns the archive's names with `..` in them, which have no place in the tree.
+    public List<String> skipped() {
+        return skipped;
     }
 
     /// Returns an entry, following the links that lead to its folder.

@@ -36,6 +36,7 @@ final class IndexBuilder implements ArchivePass.Visitor {
     private final Map<IndexNode, String> hardLinks = new LinkedHashMap<>();
     private final Map<IndexNode.Status, IndexNode.Status> statuses = new HashMap<>();
     private final Map<Integer, byte[]> kept = new HashMap<>();
+    private final List<String> skipped = new ArrayList<>();
     private long room = KEPT;
 
     private record Place(IndexNode folder, String name) {}
@@ -57,6 +58,9 @@ final class IndexBuilder implements ArchivePass.Visitor {
         var entry = file.entry();
         var location = locate(entry.name()).orElse(null);
         if (location == null) {
+            if (FileIndex.names(entry.name()).contains("..")) {
+                skipped.add(IndexNode.text(entry.name().getBytes(ISO_8859_1)));
+            }
             if (String.join("/", FileIndex.names(entry.name())).equals(ArchiveLayout.INDEX)) {
                 layout.describe(new String(content.readNBytes(YamlReader.LIMIT_MIB << 20), UTF_8));
             }
@@ -147,6 +151,10 @@ final class IndexBuilder implements ArchivePass.Visitor {
     /// Returns the content of wanted files by [IndexNode#number], as far as there was room.
     Map<Integer, byte[]> kept() {
         return kept;
+    }
+
+    List<String> skipped() {
+        return List.copyOf(skipped);
     }
 
     /// Completes the tree, and returns its root; empty if the archive has no live files.
