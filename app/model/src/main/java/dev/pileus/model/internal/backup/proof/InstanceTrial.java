@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -64,6 +65,8 @@ record InstanceTrial(
     }
 
     /// Restores, starts and checks the instance; blocks. Failures are verdicts.
+    ///
+    /// @throws StoreException if the store cannot be used, which says nothing about the backup
     Ending run(ServerApi server, StoredBackup backup, Duration limit, DoubleConsumer share) {
         var reached = Verdict.NOT_RESTORED;
         try {
@@ -87,6 +90,8 @@ record InstanceTrial(
             }
             running(server, pid);
             return new Ending(Verdict.PASSED, Phrase.verbatim(""));
+        } catch (StoreException unusable) {
+            throw unusable;
         } catch (ClientException | FailedException | UncheckedIOException e) {
             return new Ending(reached, ErrorTexts.of(e));
         }
