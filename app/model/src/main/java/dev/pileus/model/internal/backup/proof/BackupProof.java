@@ -4,7 +4,6 @@ import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
-import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
@@ -32,13 +31,7 @@ public record BackupProof(BackupLocation from, ProofRequest options)
 
     @Override
     public ProofPlan read(Sources sources, ClusterImage image) {
-        var backup =
-                BackupChoice.of(
-                                from,
-                                sources.book().directory(),
-                                RestoreSelection.EVERYTHING,
-                                sources.clock())
-                        .backup();
+        var backup = BackupChoice.find(from, sources);
         var origin = backup.requireManifest().cluster();
         var server = sources.connection().api();
         var owner =

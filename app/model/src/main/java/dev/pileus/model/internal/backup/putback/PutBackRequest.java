@@ -6,7 +6,6 @@ import dev.pileus.model.internal.backup.files.ArchivedFile;
 import dev.pileus.model.internal.backup.files.FileIndex;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
-import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.instances.FileTransfer;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
@@ -59,13 +58,7 @@ public record PutBackRequest(
 
     @Override
     public PutBackTask read(Sources sources, ClusterImage image) {
-        var backup =
-                BackupChoice.of(
-                                from,
-                                sources.book().directory(),
-                                RestoreSelection.EVERYTHING,
-                                sources.clock())
-                        .backup();
+        var backup = BackupChoice.find(from, sources);
         var index = FileIndex.scan(InstanceCopy.archive(backup, archive), _ -> {});
         return read(index, sources.connection().api(), image);
     }

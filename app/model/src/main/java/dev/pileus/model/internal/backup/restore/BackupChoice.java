@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
@@ -110,6 +111,12 @@ public final class BackupChoice {
                                                 one.state().words()));
         var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
         return new BackupChoice(source, Stream.concat(future, passedOver).toList(), time);
+    }
+
+    /// Finds the one backup that a request names; blocks.
+    public static StoredBackup find(BackupLocation location, Sources sources) {
+        return of(location, sources.book().directory(), RestoreSelection.EVERYTHING, sources.clock())
+                .backup();
     }
 
     /// Returns the backup whose definitions and settings count.
