@@ -37,7 +37,14 @@ class BackupLocationOptionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"list", "verify", "prune --keep-last=1", "restore", "test", "extract --instance=web --list /"})
+            strings = {
+                "list",
+                "verify",
+                "prune --keep-last=1",
+                "restore",
+                "test",
+                "extract --instance=web --list /"
+            })
     void namesTheForgottenPrefixOfARepository(String command) throws IOException {
         var repository = Files.createDirectory(home.resolve("repository"));
         Files.createFile(repository.resolve("config"));

@@ -41,10 +41,7 @@ public final class FileIndex {
     }
 
     private FileIndex(
-            ItemArchive source,
-            IndexNode root,
-            IndexBuilder builder,
-            Consumer<Phrase> onDamage) {
+            ItemArchive source, IndexNode root, IndexBuilder builder, Consumer<Phrase> onDamage) {
         this.source = source;
         this.root = new Found(root, root.in("/"));
         this.kept = builder.kept();

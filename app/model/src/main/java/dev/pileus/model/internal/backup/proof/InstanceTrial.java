@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.backup.proof;
 
-import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -17,6 +16,7 @@ import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readiness.InstanceCommand;

@@ -1,12 +1,12 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
@@ -115,7 +115,11 @@ public final class BackupChoice {
 
     /// Finds the one backup that a request names; blocks.
     public static StoredBackup find(BackupLocation location, Sources sources) {
-        return of(location, sources.book().directory(), RestoreSelection.EVERYTHING, sources.clock())
+        return of(
+                        location,
+                        sources.book().directory(),
+                        RestoreSelection.EVERYTHING,
+                        sources.clock())
                 .backup();
     }
 
