@@ -103,9 +103,5 @@ public record InstanceCommand(String line, Duration limit) {
         public String text() {
             return toString(StandardCharsets.UTF_8).replaceAll("[\\p{Cc}&&[^\n\t]]", "").strip();
         }
-
-        public Phrase after(Phrase reason) {
-            return withOutput(reason, text());
-        }
     }
 }
