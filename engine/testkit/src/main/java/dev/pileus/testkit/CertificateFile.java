@@ -1,15 +1,13 @@
 package dev.pileus.testkit;
 
+import dev.pileus.base.internal.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 
 /// A daemon's certificate file in PEM format.
 record CertificateFile(Path file) {
@@ -27,9 +25,8 @@ record CertificateFile(Path file) {
     /// Returns the certificate's SHA-256 fingerprint in hexadecimal.
     String fingerprint() {
         try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(read().getEncoded()));
-        } catch (NoSuchAlgorithmException | CertificateException e) {
+            return Sha256.hex(read().getEncoded());
+        } catch (CertificateException e) {
             throw new IllegalStateException("Cannot take the fingerprint of " + file, e);
         }
     }

@@ -1,11 +1,10 @@
 package dev.pileus.testkit;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -238,14 +237,10 @@ public final class PublicCatalog {
     }
 
     private static String hash(Path... files) throws IOException {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            for (var file : files) {
-                digest.update(Files.readAllBytes(file));
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
+        var digest = Sha256.newDigest();
+        for (var file : files) {
+            digest.update(Files.readAllBytes(file));
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 }

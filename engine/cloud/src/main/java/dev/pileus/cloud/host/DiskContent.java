@@ -1,14 +1,13 @@
 package dev.pileus.cloud.host;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.Sha256;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.os.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -119,14 +118,8 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
     String identity(WholeDisk disk) {
         var text = new StringBuilder(disk.hardware()).append(partitions);
         signatures.forEach(one -> text.append('\n').append(one.type).append(' ').append(one.uuid));
-        try {
-            var digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.toString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, IDENTITY_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        var digest = Sha256.newDigest().digest(text.toString().getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(digest, 0, IDENTITY_BYTES);
     }
 
     /// Returns a warning that describes the partitions or data that erasing the disk would destroy;
