@@ -1,5 +1,6 @@
 package dev.pileus.desktop.shell;
 
+import dev.pileus.client.ThisProgram;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -57,10 +58,7 @@ final class SettingsMenu {
     }
 
     private MenuItem version() {
-        var version =
-                Optional.ofNullable(getClass().getPackage().getImplementationVersion())
-                        .orElseGet(() -> messages.text("shell.version.none"));
-        var item = new MenuItem(messages.text("shell.version", version));
+        var item = new MenuItem(messages.text("shell.version", ThisProgram.VERSION));
         item.setId("settings-version");
         item.setDisable(true);
         return item;
