@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.pileus</groupId>
   <artifactId>pileus</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Pileus</name>
   <description>A desktop console for LXD and Incus clusters, with an engine of its own.</description>
@@ -22,6 +22,8 @@
   </modules>
 
   <properties>
+    <!-- the version of every module, program and package -->
+    <revision>0.5.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <!-- tells builds apart; ./pileus replaces it by the commit. See ThisProgram -->
@@ -454,7 +456,6 @@
             <outputDirectory>${jar.folder}</outputDirectory>
             <archive>
               <manifest>
-                <!-- the console reads its version there -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
@@ -667,6 +668,25 @@
               <includes>
                 <include>**/*IT.java</include>
               </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- mvn install would otherwise publish poms with the unresolved revision, which no other project can read -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
         </executions>

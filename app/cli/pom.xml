@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.pileus</groupId>
     <artifactId>pileus-app</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pileus-app-cli</artifactId>
   <name>Pileus console: command line</name>

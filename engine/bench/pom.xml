@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.pileus</groupId>
     <artifactId>pileus-engine</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pileus-bench</artifactId>
   <name>Pileus engine: bench</name>

@@ -3,8 +3,14 @@ package dev.pileus.tooling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +52,21 @@ class SourceLauncherTest {
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.errors()).contains(expected);
         assertThat(result.output()).isEmpty();
+    }
+
+    @Test
+    void discardsTheJarsOfAnotherVersionBeforeABuild(@TempDir Path root) throws IOException {
+        Files.writeString(root.resolve("pom.xml"), "    <revision>0.6.0</revision>\n");
+        var jars = Files.createDirectories(root.resolve("engine/server/target/app"));
+        for (var name : List.of("pileus-api-0.6.0-SNAPSHOT", "pileus-api-0.6.0", "jetty-12")) {
+            Files.createFile(jars.resolve(name + ".jar"));
+        }
+        var script = ". ../../pileus help; root=$1; maven_on() { :; }; maven package";
+
+        Command.of("bash", "-c", script, "bash", root.toString()).output();
+
+        assertThat(jars.toFile().list())
+                .containsExactlyInAnyOrder("pileus-api-0.6.0.jar", "jetty-12.jar");
     }
 
     private static Command.Result launch(String options) {

@@ -4,7 +4,7 @@ import dev.pileus.base.internal.PackagedText;
 
 /// The version of this build and the command that users type, for all three programs.
 public final class ThisProgram {
-    /// The release and the build, such as `0.1.0+1a2b3c4d`. `./pileus` derives the build from the
+    /// The release and the build, such as `0.5.0+1a2b3c4d`. `./pileus` derives the build from the
     /// commit and the sources; Maven alone uses the time.
     public static final String VERSION = readVersion();
 
