@@ -71,6 +71,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     List<ResultFinding> findings = List.of();
 
     final Set<String> withoutSsh = new HashSet<>();
+    final Map<String, String> versions = new HashMap<>();
     final Map<String, Integer> exitCodes = new HashMap<>();
     final Map<String, Phrase> errors = new HashMap<>();
     Consumer<Scene> extras = _ -> {};
@@ -192,7 +193,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (updated.contains(member) && isHalfUpdated()) {
             return Probe.without(Standing.WAITING);
         }
-        var version = updated.contains(member) ? "7.0.2" : "6.0.4";
+        var version = versions.getOrDefault(member, updated.contains(member) ? "7.0.2" : "6.0.4");
         return new Probe(Standing.CURRENT, version, bootedAt(member).getEpochSecond(), tellsUptime);
     }
 

@@ -40,6 +40,18 @@ class RunMachineTest {
     }
 
     @Test
+    void anEngineOfAnUnnumberedReleaseIsBehindAndAnotherBuildIsNot() {
+        cluster.names.forEach(name -> cluster.versions.put(name, "0.5.0+11111111"));
+        cluster.versions.put("m2", "0.1.0-SNAPSHOT+92f43582");
+        cluster.versions.put("m3", "0.5.0+99999999");
+
+        var run = start(Job.REBOOT).finish();
+
+        assertThat(VersionReader.read(cluster, run.members()).members(VersionBoard.Standing.BEHIND))
+                .containsExactly("m2");
+    }
+
+    @Test
     void keepsTheLeaderLastWhenLeadershipMoves() {
         var console = start(Job.REBOOT);
         until(console, "REBOOT m5");
