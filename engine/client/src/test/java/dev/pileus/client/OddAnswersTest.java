@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.Slow;
 import java.io.IOException;
-import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockResponseBody;
 import mockwebserver3.SocketEffect;
@@ -103,8 +104,11 @@ class OddAnswersTest {
 
     @Test
     void readsListsOfInstancesThatAreLargerThanOtherAnswersMayBe() {
-        var instance = "{\"name\":\"i\",\"description\":\"%s\"}".formatted("x".repeat(3_500));
-        server.answersSync("[" + String.join(",", Collections.nCopies(20_000, instance)) + "]");
+        var instance = "{\"name\":\"i%d\",\"description\":\"" + "x".repeat(3_500) + "\"}";
+        server.answersSync(
+                IntStream.range(0, 20_000)
+                        .mapToObj(instance::formatted)
+                        .collect(Collectors.joining(",", "[", "]")));
         assertThat(client.instances().list()).hasSize(20_000);
     }
 
