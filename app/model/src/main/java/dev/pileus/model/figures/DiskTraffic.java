@@ -4,7 +4,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,39 +27,52 @@ public final class DiskTraffic {
 
     private static final Pattern LINE =
             Pattern.compile(
-                    "(?:incus|lxd)_disk_(read|written)_bytes_total\\{(.*)} ([0-9][0-9.e+]{0,30})");
+                    "(?:incus|lxd)_(?:disk|network)_(read|written|receive|transmit)_bytes_total"
+                            + "\\{(.*)} ([0-9][0-9.e+]{0,30})");
 
-    private final InstanceKey instance;
+    private final Subject subject;
     private final UnaryOperator<String> metrics;
     private final InstantSource time;
     private final UsageSeries series = new UsageSeries();
     private Instant due = Instant.MIN;
 
-    /// Creates the meter for one instance's disk I/O.
+    /// Creates the meter for an instance or a member.
     ///
     /// @param metrics returns the metrics text of a member; may throw [ClientException]
-    DiskTraffic(InstanceKey instance, UnaryOperator<String> metrics, InstantSource time) {
-        this.instance = instance;
+    DiskTraffic(Subject subject, UnaryOperator<String> metrics, InstantSource time) {
+        this.subject = subject;
         this.metrics = metrics;
         this.time = time;
     }
 
     public static DiskTraffic of(InstanceKey instance, ServerApi server, InstantSource time) {
-        return new DiskTraffic(
-                instance, member -> server.server().metrics(member, instance.project()), time);
+        return of(new Entity.Instance(instance.project(), instance.name()), server, time);
     }
 
-    /// Reads the disk I/O counters if the interval has passed and the instance is running; blocks.
-    /// A failed request leaves a gap in the samples.
+    /// Creates the meter for an instance, or for all instances on a member, of which it also
+    /// measures the network traffic. Not API.
+    public static DiskTraffic of(Subject subject, ServerApi server, InstantSource time) {
+        var project = subject instanceof Entity.Member ? "" : subject.project();
+        return new DiskTraffic(subject, member -> server.server().metrics(member, project), time);
+    }
+
+    /// Reads the counters if the interval has passed and an instance is running; blocks. A failed
+    /// request leaves a gap in the samples, and so does the start or stop of an instance.
     ///
     /// @return the samples of the last 15 minutes, oldest first
     public synchronized List<UsageSample> poll(ClusterImage image) {
-        var running = image.instance(instance).filter(Instance::isUp);
-        if (running.isPresent() && !time.instant().isBefore(due)) {
-            var member = image.cluster().enabled() ? running.get().location() : "";
-            var counters = counters(member);
-            var started = running.get().lastUsedAt().getEpochSecond();
-            series.add(time.instant(), started, Map.of(), counters);
+        if (time.instant().isBefore(due)) {
+            return series.samples();
+        }
+        var instances =
+                subject instanceof Entity.Member(var name)
+                        ? image.instancesOn(name)
+                        : image.instancesOf(subject);
+        var running = instances.stream().filter(Instance::isUp).toList();
+        if (!running.isEmpty()) {
+            var counters = counters(image.cluster().enabled() ? running.getFirst().location() : "");
+            long run = running.stream().mapToLong(one -> one.lastUsedAt().getEpochSecond()).sum();
+            series.add(time.instant(), run, Map.of(), counters);
             due = time.instant().plus(INTERVAL);
         }
         return series.samples();
@@ -70,21 +85,31 @@ public final class DiskTraffic {
                     .lines()
                     .map(LINE::matcher)
                     .filter(Matcher::matches)
-                    .filter(line -> isOwn(line.group(2)))
+                    .filter(line -> counts(figure(line), List.of(line.group(2).split(",", -1))))
                     .forEach(line ->
-                            totals.merge(
-                                    line.group(1).equals("read") ? Figure.READ : Figure.WRITTEN,
-                                    Double.valueOf(line.group(3)),
-                                    Double::sum));
+                            totals.merge(figure(line), Double.valueOf(line.group(3)), Double::sum));
             return totals;
         } catch (ClientException | NumberFormatException unreadable) {
             return Map.of();
         }
     }
 
-    private boolean isOwn(String labels) {
-        var all = List.of(labels.split(",", -1));
-        return all.contains("name=\"" + instance.name() + "\"")
-                && all.contains("project=\"" + instance.project() + "\"");
+    private static Figure figure(Matcher line) {
+        return switch (line.group(1)) {
+            case "read" -> Figure.READ;
+            case "written" -> Figure.WRITTEN;
+            case "receive" -> Figure.RECEIVED;
+            default -> Figure.SENT;
+        };
+    }
+
+    private boolean counts(Figure figure, List<String> labels) {
+        if (subject instanceof Entity.Member) {
+            return labels.stream()
+                    .noneMatch(one -> one.matches("device=\"(lo|veth.*|docker.*|br-.*)\""));
+        }
+        return (figure == Figure.READ || figure == Figure.WRITTEN)
+                && labels.contains("name=\"" + subject.name() + "\"")
+                && labels.contains("project=\"" + subject.project() + "\"");
     }
 }

@@ -43,6 +43,16 @@ public record UsageCurves(
     /// @param samples oldest first
     public static UsageCurves of(
             List<Figure> figures, List<UsageSample> samples, Duration span, Instant now) {
+        return of(figures, samples, span, now, UsageSeries.LONGEST_STEP);
+    }
+
+    /// Computes the lines with a gap between samples more than `longestStep` apart. Not API.
+    public static UsageCurves of(
+            List<Figure> figures,
+            List<UsageSample> samples,
+            Duration span,
+            Instant now,
+            Duration longestStep) {
         var from = now.minus(span);
         var shown = samples.stream().filter(sample -> !sample.at().isBefore(from)).toList();
         double peak =
@@ -53,12 +63,13 @@ public record UsageCurves(
                         .orElse(0);
         var frame = new UsageCurves(from, now, figures.getFirst().unit().scale(peak), Map.of());
         var lines = new HashMap<Figure, List<List<Point>>>();
-        figures.forEach(figure -> lines.put(figure, frame.stretches(figure, shown)));
+        figures.forEach(figure -> lines.put(figure, frame.stretches(figure, shown, longestStep)));
         lines.values().removeIf(List::isEmpty);
         return new UsageCurves(from, now, frame.top(), lines);
     }
 
-    private List<List<Point>> stretches(Figure figure, List<UsageSample> samples) {
+    private List<List<Point>> stretches(
+            Figure figure, List<UsageSample> samples, Duration longestStep) {
         var stretches = new ArrayList<List<Point>>();
         var continuesUntil = Instant.MIN;
         for (var sample : samples) {
@@ -71,7 +82,7 @@ public record UsageCurves(
                 stretches.add(new ArrayList<>());
             }
             stretches.getLast().add(new Point(x(sample.at()), value.getAsDouble() / top));
-            continuesUntil = sample.at().plus(UsageSeries.LONGEST_STEP);
+            continuesUntil = sample.at().plus(longestStep);
         }
         return stretches.stream().map(List::copyOf).toList();
     }

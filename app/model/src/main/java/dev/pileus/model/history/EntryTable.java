@@ -140,6 +140,21 @@ final class EntryTable {
                 values.toArray());
     }
 
+    static List<RecordedEntry> about(Connection database, HistorySubject subject, int most)
+            throws SQLException {
+        return Sql.list(
+                database,
+                "SELECT "
+                        + COLUMNS
+                        + " FROM entry WHERE kind = ? AND project = ? AND name = ?"
+                        + " ORDER BY at DESC, id DESC LIMIT ?",
+                EntryTable::entry,
+                subject.kind().name(),
+                subject.project(),
+                subject.name(),
+                most);
+    }
+
     static List<Mark> marks(Connection database, Instant from, Instant to, int slots)
             throws SQLException {
         long width =

@@ -94,6 +94,11 @@ public final class HistoryStore {
         return List.copyOf(found);
     }
 
+    /// Returns the newest entries about one subject, newest first. Not API.
+    public List<RecordedEntry> about(HistorySubject subject, int most) throws HistoryFault {
+        return read(database -> EntryTable.about(database, subject, most)).orElse(List.of());
+    }
+
     /// Receives entries one by one.
     @FunctionalInterface
     public interface Visitor {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Entity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ class DiskTrafficTest {
     private Instant now = Instant.EPOCH;
     private String metrics = "";
     private final DiskTraffic traffic =
-            new DiskTraffic(new InstanceKey("default", "web"), this::metrics, () -> now);
+            new DiskTraffic(new Entity.Instance("default", "web"), this::metrics, () -> now);
 
     @Test
     void addsUpTheDisksOfItsInstanceAlone() {
@@ -32,6 +32,25 @@ class DiskTrafficTest {
         assertThat(traffic.poll(image).getLast().values())
                 .isEqualTo(Map.of(Figure.READ, 100.0, Figure.WRITTEN, 2e5));
         assertThat(asked).containsExactly("m2", "m2");
+    }
+
+    @Test
+    void addsUpTheOutwardTrafficOfAllInstancesOnAMember() {
+        var member = new DiskTraffic(new Entity.Member("m2"), this::metrics, () -> now);
+        var lines =
+                """
+                lxd_network_receive_bytes_total{device="eth0",name="a",project="default"} N
+                lxd_network_receive_bytes_total{device="eth0",name="b",project="other"} N
+                lxd_network_receive_bytes_total{device="lo",name="b",project="other"} N
+                lxd_disk_read_bytes_total{device="sda",name="b",project="other"} N
+                """;
+        metrics = lines.replace("N", "0");
+        member.poll(image);
+        now = now.plusSeconds(10);
+        metrics = lines.replace("N", "100");
+
+        assertThat(member.poll(image).getLast().values())
+                .isEqualTo(Map.of(Figure.RECEIVED, 20.0, Figure.READ, 10.0));
     }
 
     @Test

@@ -1,0 +1,69 @@
+package dev.pileus.model.internal.usage;
+
+import dev.pileus.api.Instance;
+import dev.pileus.base.internal.Sizes;
+import dev.pileus.model.figures.Figure;
+import dev.pileus.model.figures.UsageCurves;
+import dev.pileus.model.figures.UsageSample;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/// The samples of an instance or member in the time span that ends at `to`.
+///
+/// @param samples oldest first
+/// @param longestStep samples that lie further apart have a gap between them
+public record UsageHistory(
+        List<UsageSample> samples, Duration span, Duration longestStep, Instant to) {
+    /// Returns the history of the console's own readings.
+    public static UsageHistory recent(List<UsageSample> samples, Instant now) {
+        return new UsageHistory(
+                samples, UsageCurves.span(samples, now), Duration.ofMinutes(1), now);
+    }
+
+    /// Returns other samples on the same time axis.
+    public UsageHistory with(List<UsageSample> others) {
+        return new UsageHistory(others, span, longestStep, to);
+    }
+
+    public UsageCurves curves(List<Figure> figures) {
+        return UsageCurves.of(figures, samples, span, to, longestStep);
+    }
+
+    /// Returns the newest value; empty if the history ends in a gap.
+    public OptionalDouble current(Figure figure) {
+        return samples.isEmpty() || samples.getLast().at().isBefore(to.minus(longestStep))
+                ? OptionalDouble.empty()
+                : samples.getLast().of(figure);
+    }
+
+    /// Returns the processors and memory of a member, or an instance's limits on them, as far as
+    /// these are known amounts.
+    public static Map<Figure, Double> capacity(ClusterImage image, Subject subject) {
+        var limits = new HashMap<Figure, Double>();
+        for (Instance instance : image.instancesOf(subject)) {
+            if (instance.setting("limits.cpu").matches("\\d+")) {
+                limits.put(Figure.CPU, Double.valueOf(instance.setting("limits.cpu")));
+            }
+            Sizes.parse(instance.setting("limits.memory"))
+                    .ifPresent(bytes -> limits.put(Figure.MEMORY, (double) bytes));
+        }
+        if (subject instanceof Entity.Member(var name)) {
+            image.member(name)
+                    .flatMap(MemberImage::load)
+                    .ifPresent(load -> {
+                        limits.put(Figure.CPU, (double) load.processors());
+                        limits.put(Figure.MEMORY, (double) load.memoryTotal());
+                    });
+        }
+        limits.values().removeIf(limit -> limit <= 0);
+        return limits;
+    }
+}
