@@ -31,6 +31,7 @@ import dev.pileus.desktop.history.RecentChanges;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
+import dev.pileus.desktop.instances.InstanceOverview;
 import dev.pileus.desktop.instances.InstanceTabs;
 import dev.pileus.desktop.instances.InstanceWindow;
 import dev.pileus.desktop.instances.SnapshotTab;
@@ -139,11 +140,14 @@ final class OpenCluster implements AutoCloseable {
         new FormTabs(context, forms).addTo(inspector);
         new ConfigTabs(context).addTo(inspector, lifetime);
         memberTabs.addState(inspector);
-        new SnapshotTab(context, live).addTo(inspector);
+        var snapshots = new SnapshotTab(context, live);
+        snapshots.addTo(inspector);
         var images = live.subscribe(update -> shown.show(update.image(), lifetime));
         lifetime.atEnd(images::close);
         shown.states().readFrom(live, services.time(), lifetime);
-        new FigureTabs(context, services.time()).addTo(inspector);
+        var figures =
+                new FigureTabs(context, recorded, services.book().directory(), services.time());
+        figures.addTo(inspector);
         lifetime.atEnd(operations::close);
         lifetime.atEnd(history::close);
         var feed = new ActivityFeed(activity, shown);
@@ -192,7 +196,8 @@ final class OpenCluster implements AutoCloseable {
         new CopyActions(context, catalogs).offer();
         new TransferActions(context).offer();
         new IsoActions(context).offer();
-        new InstanceTabs(context, inspector).offer();
+        new InstanceTabs(context, inspector)
+                .offer(new InstanceOverview(context, figures, snapshots, recorded));
         new DefinitionTabs(context, history).addTo(inspector);
         new AclActions(context).offer();
         new NetworkPageTabs(context).addTo(inspector);

@@ -97,13 +97,12 @@ class FiguresIT {
                 awaitText(window, "#table-instances", ".table-cell.column-cpu", "\\d+%");
                 awaitText(
                         window, "#table-instances", ".table-cell.column-memory", "[\\d.,]+ [KM]iB");
-                awaitText(window, "#usage-cpu", ".load-scale", "[1-9]\\d*%");
+                awaitText(window, "#usage-cpu", ".usage-value", "[\\d.]+");
             } else {
                 awaitText(window, "#usage-cpu", ".label", "The server does not report.*");
             }
             awaitText(window, "#table-instances", ".table-cell.column-network", "[\\d.,]+ K?i?B/s");
             awaitText(window, "#usage-network", ".usage-value", "In .*/s");
-            awaitText(window, "#usage-disk", ".label", "The server does not report.*");
 
             window.photograph("figures-instance-" + product);
 
@@ -121,6 +120,9 @@ class FiguresIT {
                     ".label",
                     Pattern.quote(System.getProperty("os.version")));
             window.photograph("figures-member-" + product);
+            window.openTab("usage");
+            awaitText(window, "#usage-memory", ".usage-value", ".*iB of .*iB");
+            window.photograph("figures-member-usage-" + product);
 
             changesAWarning(window, warned);
         }

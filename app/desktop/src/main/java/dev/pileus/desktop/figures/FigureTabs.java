@@ -1,76 +1,75 @@
 package dev.pileus.desktop.figures;
 
-import dev.pileus.api.Instance;
-import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
-import dev.pileus.model.figures.DiskTraffic;
 import dev.pileus.model.figures.MemberHosts;
-import dev.pileus.model.figures.UsageSample;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.internal.usage.UsageMark;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 
-/// Connects the instances' usage charts and the members' host details to the window.
+/// Connects the usage charts and the members' host details to the window.
 public final class FigureTabs {
     private final ClusterContext context;
-    private final InstantSource time;
+    private final UsageSources sources;
 
-    public FigureTabs(ClusterContext context, InstantSource time) {
+    /// Starts recording the members' usage, until the connection ends.
+    ///
+    /// @param configuration the console's configuration directory
+    public FigureTabs(
+            ClusterContext context,
+            ClusterHistory history,
+            Path configuration,
+            InstantSource time) {
         this.context = context;
-        this.time = time;
+        sources = new UsageSources(context, history, configuration, time);
     }
 
-    /// Adds the instance usage tab to the inspector, and starts loading the host details of visible
-    /// members, until the connection ends.
+    /// Adds the usage tab to the inspector, and starts loading the host details of visible members,
+    /// until the connection ends.
     public void addTo(Inspector inspector) {
         context.cluster()
                 .hosts()
                 .readFrom(
-                        MemberHosts.of(context.server(), time),
+                        MemberHosts.of(context.server(), sources.time),
                         context.tasks(),
                         context.lifetime());
         inspector.add(
                 new DetailTab(
                         "usage",
                         Phrase.of("figures.tab.usage"),
-                        Entity.Instance.class::isInstance,
-                        instance ->
+                        one -> one instanceof Entity.Instance || one instanceof Entity.Member,
+                        one ->
                                 (messages, shown) ->
-                                        usage(
-                                                new InstanceKey(
-                                                        instance.project(), instance.name()),
-                                                messages,
-                                                shown)),
+                                        new UsagePage(context, sources, one, messages, shown)
+                                                .open()),
                 context.lifetime());
     }
 
-    private Node usage(InstanceKey instance, Messages messages, Lifetime shown) {
-        var page = new UsagePage(messages);
-        var states = context.cluster().states();
-        var traffic =
-                new LatestTask<ClusterImage, List<UsageSample>>(
-                        context.tasks(),
-                        "read disk traffic",
-                        shown,
-                        DiskTraffic.of(instance, context.server(), time)::poll,
-                        page::showDiskTraffic,
-                        context::report);
-        states.favour(instance, shown);
-        shown.follow(
-                states.image(),
-                image -> {
-                    boolean running = image.instance(instance).filter(Instance::isUp).isPresent();
-                    page.show(states.usage().samples(instance), running, time.instant());
-                    traffic.take(image);
+    /// Returns a row of charts with the console's own readings, for an overview.
+    public Node summary(Subject subject, Messages messages, Lifetime shown) {
+        var charts = new UsageCharts(subject, true, messages);
+        var marks = new ArrayList<UsageMark>();
+        Runnable draw =
+                () -> charts.showRecent(sources.recent(subject), List.of(), context.image(), marks);
+        sources.followMarks(
+                subject,
+                shown,
+                found -> {
+                    marks.clear();
+                    marks.addAll(found);
+                    draw.run();
                 });
-        return page.node();
+        sources.followReadings(subject, shown, _ -> draw.run());
+        return charts.node();
     }
 }

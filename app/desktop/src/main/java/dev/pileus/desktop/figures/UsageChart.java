@@ -1,44 +1,54 @@
 package dev.pileus.desktop.figures;
 
-import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageCurves;
-import dev.pileus.model.figures.UsageSample;
+import dev.pileus.model.internal.usage.UsageHistory;
+import dev.pileus.model.internal.usage.UsageMark;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polyline;
+import javafx.scene.shape.Rectangle;
 
-/// Draws usage metrics of one unit over time, such as received and sent traffic, with a scale and
-/// their current values.
+/// Draws usage metrics of one unit over time, such as received and sent traffic, with a scale,
+/// their current values and the marks of events.
 final class UsageChart {
-    /// The margin in pixels left of the plot, which holds the labels of the scale.
-    private static final double SCALE = 62;
+    /// The margins in pixels left of the plot and below it, which hold the labels of the axes.
+    private static final double SCALE = 64;
 
-    /// The margins in pixels above and below the plot; the lower one holds the time labels.
-    private static final double TOP = 7;
+    private static final double BOTTOM = 20;
 
-    private static final double BOTTOM = 16;
+    /// The widths in pixels of the label of a time and of a mark.
+    private static final double TIME = 64;
 
-    /// The number of samples without a value after which the chart says that the server does not
-    /// report the metric.
-    private static final int ENOUGH_TRIES = 3;
+    private static final double MARK = 130;
+
+    private static final long DAY = 86_400;
+
+    /// The possible distances in seconds between two labels of the time axis.
+    private static final long[] TICKS = {
+        60, 120, 300, 900, 1800, DAY / 4, DAY / 2, 2 * DAY, 7 * DAY, 14 * DAY, 91 * DAY, 182 * DAY
+    };
 
     private static final List<Tone> COLOURS = List.of(Tone.ACCENT, Tone.OK);
 
@@ -47,112 +57,175 @@ final class UsageChart {
     private final Messages messages;
     private final List<Label> values = new ArrayList<>();
     private final Pane plot = new Pane();
-    private final Label nothing = DetailPage.remark("");
     private final VBox node;
     private Optional<UsageCurves> curves = Optional.empty();
+    private List<UsageMark> marks = List.of();
+    private String whyEmpty = "";
 
     /// Creates an empty chart.
     ///
     /// @param figures the one or two metrics to plot
-    UsageChart(String id, Phrase title, List<Figure> figures, Messages messages) {
-        this.title = title;
-        this.figures = figures;
+    UsageChart(String id, String titleKey, Messages messages, Figure... figures) {
+        this.title = Phrase.of(titleKey);
+        this.figures = List.of(figures);
         this.messages = messages;
         var name = Widgets.label(messages.text(title), "usage-title");
         name.setMinWidth(Region.USE_PREF_SIZE);
-        var head = new FlowPane(10, 0, name);
-        for (int index = 0; index < figures.size(); index++) {
+        var current = new FlowPane(10, 0);
+        current.setAlignment(Pos.CENTER_RIGHT);
+        Widgets.stretch(current);
+        for (int index = 0; index < figures.length; index++) {
             var value = Widgets.label("", "usage-value");
-            ToneStyle.paint(value, COLOURS.get(index));
+            ToneStyle.paint(value, figures.length == 1 ? Tone.NEUTRAL : COLOURS.get(index));
             values.add(value);
         }
-        head.getChildren().addAll(values);
+        current.getChildren().addAll(values);
         plot.getStyleClass().add("usage-plot");
         plot.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         plot.widthProperty().subscribe(this::draw);
         plot.heightProperty().subscribe(this::draw);
-        plot.managedProperty().bind(plot.visibleProperty());
-        nothing.visibleProperty().bind(plot.visibleProperty().not());
-        nothing.managedProperty().bind(nothing.visibleProperty());
-        node = new VBox(2, head, plot, nothing);
+        node = new VBox(4, Widgets.row(10, name, current), plot);
         node.setId("usage-" + id);
+        node.setMinWidth(0);
     }
 
-    Node node() {
+    Region node() {
         return node;
     }
 
-    /// Draws the samples of the time span that ends now, or says why there is nothing to draw.
-    void show(List<UsageSample> samples, Duration span, Instant now, boolean running) {
-        var laidOut = UsageCurves.of(figures, samples, span, now);
+    boolean plots(Figure figure) {
+        return figures.contains(figure);
+    }
+
+    /// Draws a history.
+    ///
+    /// @param capacity what the current values are compared with
+    /// @param whyEmpty the key of the text that is shown if there is no line
+    void show(
+            UsageHistory history,
+            Map<Figure, Double> capacity,
+            List<UsageMark> marks,
+            String whyEmpty) {
+        var laidOut = history.curves(figures);
         curves = Optional.of(laidOut);
-        plot.setVisible(!laidOut.lines().isEmpty());
-        nothing.setText(messages.text(whyEmpty(samples, running)));
-        var latest = running ? UsageSample.current(samples, now) : Optional.<UsageSample>empty();
+        this.marks = marks;
+        this.whyEmpty = messages.text(whyEmpty);
         for (int index = 0; index < figures.size(); index++) {
-            var figure = figures.get(index);
-            values.get(index).setText(latest.map(sample -> text(figure, sample)).orElse(""));
+            values.get(index).setText(current(figures.get(index), history, capacity));
         }
         plot.setAccessibleText(
-                messages.text(Phrase.of("figures.chart", title, span, unit().text(laidOut.top()))));
+                messages.text(
+                        Phrase.of("figures.chart", title, history.span(), amount(laidOut.top()))));
         draw();
     }
 
-    private static String whyEmpty(List<UsageSample> samples, boolean running) {
-        if (!running) {
-            return "figures.stopped";
-        }
-        return samples.size() < ENOUGH_TRIES ? "figures.measuring" : "figures.unreported";
-    }
-
-    private String text(Figure figure, UsageSample sample) {
-        var value = sample.of(figure);
+    private String current(Figure figure, UsageHistory history, Map<Figure, Double> capacity) {
+        var value = history.current(figure);
         if (value.isEmpty()) {
             return "";
         }
-        var amount = messages.text(unit().text(value.getAsDouble()));
-        return figures.size() == 1 ? amount : messages.text(figure.title()) + " " + amount;
+        var amount = amount(value.getAsDouble());
+        if (figures.size() > 1) {
+            return messages.text(figure.title()) + " " + amount;
+        }
+        var limit = capacity.get(figure);
+        return limit == null ? amount : messages.text("figures.of", amount, amount(limit));
     }
 
-    private Figure.Unit unit() {
-        return figures.getFirst().unit();
+    private String amount(double value) {
+        var unit = figures.getFirst().unit();
+        return unit == Figure.Unit.PROCESSORS
+                ? messages.text("figures.processors", value)
+                : messages.text(unit.text(value));
     }
 
     private void draw() {
         plot.getChildren().clear();
-        curves.filter(_ -> plot.getWidth() > SCALE)
-                .ifPresent(shown -> {
-                    for (double share : List.of(0.0, 0.5, 1.0)) {
-                        drawLevel(share, unit().text(shown.top() * share));
-                    }
-                    drawTime(shown.from(), Pos.CENTER_LEFT);
-                    drawTime(shown.to(), Pos.CENTER_RIGHT);
-                    for (int index = 0; index < figures.size(); index++) {
-                        var colour = COLOURS.get(index);
-                        shown.lines()
-                                .getOrDefault(figures.get(index), List.of())
-                                .forEach(line -> drawLine(line, colour));
-                    }
-                });
+        curves.filter(_ -> plot.getWidth() > SCALE + TIME).ifPresent(this::drawCurves);
     }
 
-    private void drawLevel(double share, Phrase value) {
-        var line = new Line(x(0), y(share), x(1), y(share));
-        line.getStyleClass().add("usage-grid");
-        plot.getChildren().add(line);
-        label(messages.text(value), 0, y(share) - TOP, SCALE - 6, Pos.CENTER_RIGHT);
+    private void drawCurves(UsageCurves shown) {
+        var ground = new Rectangle(x(0), y(1), x(1) - x(0), y(0) - y(1));
+        plot.getChildren().add(Widgets.styled(ground, "usage-ground"));
+        drawTimes(shown);
+        if (shown.lines().isEmpty()) {
+            label(whyEmpty, "quiet-text", x(0) + 8, y(0.6), x(1) - x(0) - 16, Pos.CENTER)
+                    .setWrapText(true);
+        } else {
+            label(amount(shown.top()), "load-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
+            label("0", "load-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
+        }
+        if (plots(Figure.CPU) || !shown.lines().isEmpty()) {
+            drawMarks(shown);
+        }
+        for (int index = 0; index < figures.size(); index++) {
+            for (var line : shown.lines().getOrDefault(figures.get(index), List.of())) {
+                drawLine(line, COLOURS.get(index));
+            }
+        }
     }
 
-    private void drawTime(Instant time, Pos side) {
-        label(messages.moments().at(time), x(0), y(0) + 2, x(1) - x(0), side);
+    /// Labels round local times, as many as fit.
+    private void drawTimes(UsageCurves shown) {
+        long span = Duration.between(shown.from(), shown.to()).toSeconds();
+        double most = Math.min(5, (x(1) - x(0)) / TIME);
+        long tick = LongStream.of(TICKS).filter(one -> span <= one * most).findFirst().orElse(span);
+        var zone = messages.moments().zone();
+        var format =
+                DateTimeFormatter.ofPattern(
+                        span <= DAY ? "HH:mm" : span <= 30 * DAY ? "MM-dd" : "yyyy-MM");
+        long end = shown.to().getEpochSecond();
+        long last = end - (end + zone.getRules().getOffset(shown.to()).getTotalSeconds()) % tick;
+        for (long second = last; second > end - span; second -= tick) {
+            var at = Instant.ofEpochSecond(second);
+            double left = x(shown, at) - TIME / 2;
+            if (left + TIME <= x(1)) {
+                label(
+                        format.format(at.atZone(zone)),
+                        "load-scale",
+                        left,
+                        y(0) + 3,
+                        TIME,
+                        Pos.CENTER);
+            }
+        }
     }
 
-    private void label(String text, double left, double top, double width, Pos alignment) {
-        var label = Widgets.label(text, "load-scale");
+    /// Draws a line for each event. Only the processor's chart has their labels. Lines and labels
+    /// that have no room are left out.
+    private void drawMarks(UsageCurves shown) {
+        var lines = new ArrayList<Double>();
+        var taken = new ArrayList<Double>();
+        for (var mark : marks.stream().sorted(Comparator.comparing(one -> !one.major())).toList()) {
+            double x = x(shown, mark.at());
+            if (x < x(0) || x > x(1) || lines.stream().anyMatch(other -> Math.abs(other - x) < 6)) {
+                continue;
+            }
+            lines.add(x);
+            var text = messages.text(mark.text());
+            var line = Widgets.styled(new Line(x, y(1), x, y(0)), "usage-mark");
+            Tooltip.install(line, new Tooltip(messages.moments().at(mark.at()) + " " + text));
+            plot.getChildren().add(line);
+            boolean before = x + 5 + MARK > x(1);
+            double left = before ? x - 5 - MARK : x + 5;
+            if (plots(Figure.CPU)
+                    && taken.stream().allMatch(other -> Math.abs(other - left) >= MARK)) {
+                taken.add(left);
+                var side = before ? Pos.CENTER_RIGHT : Pos.CENTER_LEFT;
+                label(text, "usage-event", left, y(1) + 2, MARK, side);
+            }
+        }
+    }
+
+    private Label label(
+            String text, String style, double left, double top, double width, Pos alignment) {
+        var label = Widgets.label(text, style);
         label.setAlignment(alignment);
         label.setPrefWidth(width);
+        label.setMouseTransparent(true);
         label.relocate(left, top);
         plot.getChildren().add(label);
+        return label;
     }
 
     private void drawLine(List<UsageCurves.Point> points, Tone colour) {
@@ -166,11 +239,16 @@ final class UsageChart {
         plot.getChildren().add(line);
     }
 
+    private double x(UsageCurves shown, Instant at) {
+        double passed = Duration.between(shown.from(), at).toMillis();
+        return x(passed / Duration.between(shown.from(), shown.to()).toMillis());
+    }
+
     private double x(double share) {
         return SCALE + share * (plot.getWidth() - SCALE - 2);
     }
 
     private double y(double share) {
-        return Math.round(TOP + (1 - share) * (plot.getHeight() - TOP - BOTTOM)) + 0.5;
+        return 1 + (1 - share) * (plot.getHeight() - BOTTOM - 1);
     }
 }

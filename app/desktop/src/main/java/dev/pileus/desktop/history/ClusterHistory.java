@@ -129,13 +129,14 @@ public final class ClusterHistory {
 
     /// A query on the history store.
     @FunctionalInterface
-    interface Read<T> {
+    public interface Read<T> {
         T from(HistoryStore store) throws HistoryFault;
     }
 
     /// Returns a function that runs queries on the history store in the background, one at a time.
     /// Queries are ignored until the store exists.
-    <T> Consumer<Read<T>> reader(Lifetime owner, Consumer<T> found, Consumer<Phrase> failed) {
+    public <T> Consumer<Read<T>> reader(
+            Lifetime owner, Consumer<T> found, Consumer<Phrase> failed) {
         var latest =
                 new LatestTask<Supplier<Runnable>, Runnable>(
                         tasks,

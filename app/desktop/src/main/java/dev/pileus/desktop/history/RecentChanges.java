@@ -8,6 +8,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.model.history.HistoryRecorder.Status;
+import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -28,9 +29,17 @@ public final class RecentChanges implements Content {
     private static final int SHOWN = 4;
 
     private final ClusterHistory history;
+    private final ClusterHistory.Read<List<RecordedEntry>> newest;
 
     public RecentChanges(ClusterHistory history) {
         this.history = history;
+        newest = store -> store.find(HistoryQuery.ALL, SHOWN);
+    }
+
+    /// Shows only the entries about one subject.
+    public RecentChanges(ClusterHistory history, HistorySubject subject) {
+        this.history = history;
+        newest = store -> store.about(subject, SHOWN);
     }
 
     static String styleSheet() {
@@ -57,7 +66,7 @@ public final class RecentChanges implements Content {
         Runnable read =
                 () -> {
                     if (root.getScene() != null) {
-                        reader.accept(store -> store.find(HistoryQuery.ALL, SHOWN));
+                        reader.accept(newest);
                     }
                 };
         lifetime.follow(history.revision(), _ -> read.run());
@@ -97,6 +106,7 @@ public final class RecentChanges implements Content {
                     Widgets.label(
                             messages.text(EntryTexts.sentence(entry)).replace('\n', ' '),
                             gap ? "quiet-text" : "history-sentence");
+            Widgets.styled(sentence, "excerpt").setTooltip(Widgets.tooltip(sentence.getText()));
             ToneStyle.paint(sentence, entry.tone());
             var author = Widgets.label(messages.text(EntryTexts.author(entry)), "history-quiet");
             rows.addRow(rows.getRowCount(), time, sentence, author);

@@ -38,17 +38,12 @@ public final class InstanceTabs {
     }
 
     /// Registers the tabs, and the action that opens the logs, until the connection ends.
-    public void offer() {
+    public void offer(InstanceOverview overview) {
         add(
                 DetailTab.OVERVIEW,
                 "inspector.overview",
                 Right.NONE,
-                (key, shown) ->
-                        new InstanceOverview(
-                                        context,
-                                        new Entity.Instance(key.project(), key.name()),
-                                        messages())
-                                .open(shown));
+                (key, shown) -> overview.open(key, messages(), shown));
         add(
                 "terminal",
                 "instances.do.terminal",

@@ -2,6 +2,7 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
@@ -9,6 +10,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.schedules.ScheduleSummary;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.operations.SnapshotChanges;
 import dev.pileus.model.request.InstanceRequest;
@@ -17,9 +19,11 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LiveCluster;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.property.SimpleIntegerProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -64,6 +68,30 @@ public final class SnapshotTab {
                         () -> snapshots(key),
                         snapshot -> row(key, snapshot, messages),
                         messages.text("instances.snapshots.none")));
+    }
+
+    /// Returns the name and time of an instance's newest snapshot, which is kept up to date until
+    /// `shown` ends.
+    ObservableValue<Phrase> newest(InstanceKey instance, Lifetime shown) {
+        var text = new SimpleObjectProperty<>(Phrase.verbatim("…"));
+        var reading =
+                new LatestTask<InstanceKey, Phrase>(
+                        context.tasks(),
+                        "read the snapshots",
+                        shown,
+                        key ->
+                                snapshots(key).stream()
+                                        .max(Comparator.comparing(InstanceSnapshot::createdAt))
+                                        .map(one ->
+                                                Phrase.of(
+                                                        "page.snapshot.taken",
+                                                        new Phrase.FullMoment(one.createdAt()),
+                                                        one.name()))
+                                        .orElse(Phrase.of("page.none")),
+                        text::set,
+                        failure -> text.set(ErrorTexts.of(failure)));
+        shown.follow(changes(instance, shown), _ -> reading.take(instance));
+        return text;
     }
 
     /// Returns a value that changes whenever the instance's snapshots may have changed.
