@@ -219,6 +219,6 @@ class InstanceMoveIT {
     }
 
     private static Point2D dotOn(LiveConsole window, String member) {
-        return FxThread.ask(() -> window.node("#card-" + member).localToScreen(20, 82));
+        return window.middleOf("#card-" + member + " .instance-row");
     }
 }

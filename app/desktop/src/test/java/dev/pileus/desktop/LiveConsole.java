@@ -236,7 +236,7 @@ final class LiveConsole extends TestWindow {
 
     /// Clicks a member's card, and leaves the map so that its cards make room for the inspector.
     void clickCard(String member) {
-        click("#card-" + member);
+        click("#card-" + member + " .member-name");
         awaitClickable("#inspector");
         robot().moveTo(middleOf("#search"));
         Desktop.settle();

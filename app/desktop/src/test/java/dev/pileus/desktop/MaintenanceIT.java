@@ -183,7 +183,7 @@ class MaintenanceIT {
 
     /// Presses a card and begins to drag it.
     private void hold(String selector, LiveConsole window) {
-        var middle = window.middleOf(selector);
+        var middle = window.middleOf(selector + " .member-name");
         robot.moveTo(middle).press(MouseButton.PRIMARY);
         robot.moveTo(middle.add(12, 12));
         Desktop.settle();

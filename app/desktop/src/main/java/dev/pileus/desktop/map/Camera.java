@@ -1,6 +1,5 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.map.MemberCard.Detail;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 
@@ -40,6 +39,23 @@ record Camera(double zoom, double offsetX, double offsetY) {
 
     Camera moved(double dx, double dy) {
         return new Camera(zoom, offsetX + dx, offsetY + dy);
+    }
+
+    /// Pans as far as an edge of the map: a map that fits stays in view, and a larger one keeps
+    /// filling it.
+    Camera panned(double dx, double dy, MapLayout layout, double width, double height) {
+        return new Camera(
+                zoom,
+                limited(offsetX, dx, width - layout.width() * zoom),
+                limited(offsetY, dy, height - layout.height() * zoom));
+    }
+
+    /// An offset that zooming has left beyond the limits does not jump, but can only come back.
+    private static double limited(double offset, double step, double spare) {
+        return Math.clamp(
+                offset + step,
+                Math.min(offset, Math.min(0, spare)),
+                Math.max(offset, Math.max(0, spare)));
     }
 
     /// Zooms by a factor, keeping the map point under the pivot (in screen coordinates) in place.

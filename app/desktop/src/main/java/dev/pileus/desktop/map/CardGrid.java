@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapLayout.Viewport;
-import dev.pileus.desktop.map.MemberCard.Detail;
 import java.util.List;
+import java.util.function.IntSupplier;
 import javafx.geometry.Rectangle2D;
 
 /// The number of columns and the size of the cards with which the lanes fill a viewport.
@@ -23,14 +23,19 @@ record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardH
     /// The previous number of columns is kept while it allows this share of the best zoom.
     private static final double STEADY = 0.85;
 
-    /// Returns the grid that shows the cards largest. At full detail they also take the spare room.
-    static CardGrid filling(List<Integer> lanes, Viewport view) {
+    /// Returns the grid that shows the cards largest. At full detail they also take the spare
+    /// width, and the height that the names of their instances need.
+    ///
+    /// @param longest counts the instances of the fullest card
+    static CardGrid filling(List<Integer> lanes, Viewport view, IntSupplier longest) {
         var usual = best(lanes, view);
         var grid =
                 usual.isDetailed(view)
                         ? usual
                         : new CardGrid(lanes, usual.columns, NARROW_CARD, usual.cardHeight);
-        return !lanes.isEmpty() && grid.isDetailed(view) ? grid.stretched(view) : usual;
+        return !lanes.isEmpty() && grid.isDetailed(view)
+                ? grid.stretched(view, longest.getAsInt())
+                : usual;
     }
 
     /// Keeps the previous number of columns unless that costs much of the zoom, so that cards do
@@ -59,6 +64,11 @@ record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardH
                 + Math.max(0, lanes.size() - 1) * LANE_GAP;
     }
 
+    /// Returns the number of card columns in all lanes together.
+    int across() {
+        return lanes.stream().mapToInt(cards -> Math.clamp(cards, 1, columns)).sum();
+    }
+
     double laneWidth(int cards) {
         return 2 * LANE_PADDING
                 + Math.clamp(cards, 1, columns) * (cardWidth + MapLayout.COLUMN_GAP)
@@ -78,13 +88,14 @@ record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardH
         return new CardGrid(lanes, count, cardWidth, cardHeight);
     }
 
-    private CardGrid stretched(Viewport view) {
-        int across = lanes.stream().mapToInt(cards -> Math.clamp(cards, 1, columns)).sum();
+    private CardGrid stretched(Viewport view, int instances) {
+        double wanted = Math.ceil(InstanceDots.heightFor(instances)) - MemberCard.DOTS_HEIGHT;
+        double spare = (view.height() / zoom(view) - height()) / rows();
         return new CardGrid(
                 lanes,
                 columns,
-                stretch(cardWidth, (view.width() / zoom(view) - width()) / across),
-                stretch(cardHeight, (view.height() / zoom(view) - height()) / rows()));
+                stretch(cardWidth, (view.width() / zoom(view) - width()) / across()),
+                stretch(cardHeight, Math.min(wanted, spare)));
     }
 
     private static double stretch(double length, double spare) {
@@ -103,7 +114,7 @@ record CardGrid(List<Integer> lanes, int columns, double cardWidth, double cardH
         return LANE_HEADER + rows() * (cardHeight + MapLayout.CARD_GAP);
     }
 
-    private int rows() {
+    int rows() {
         return Math.ceilDiv(fullest(), columns);
     }
 

@@ -8,9 +8,14 @@ import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,6 +27,10 @@ final class CardTexts {
         this.messages = messages;
     }
 
+    Messages messages() {
+        return messages;
+    }
+
     String processor() {
         return messages.text("map.processor");
     }
@@ -30,7 +39,7 @@ final class CardTexts {
     ///
     /// @param load the load per processor; above 1 when processes wait
     String overload(double load) {
-        return messages.text("map.processor.overload", load);
+        return messages.text("map.processor.overload", messages.quantities().share(load));
     }
 
     String memory() {
@@ -228,14 +237,49 @@ final class CardTexts {
                 card.badges().stream()
                         .flatMap(badge -> badge.roles().stream())
                         .collect(Collectors.joining(", "));
-        return messages.text(
-                "map.accessibleCard",
-                card.member(),
-                condition(card),
-                message(card),
-                roles,
-                card.dots().size(),
-                card.home());
+        var text =
+                messages.text(
+                        "map.accessibleCard",
+                        card.member(),
+                        condition(card),
+                        message(card),
+                        roles,
+                        card.dots().size(),
+                        card.home());
+        return card.needed() ? text + " " + needed() : text;
+    }
+
+    /// Returns the numbers of members and instances, and the memory in use. Leaves out a figure
+    /// that is not known for the whole cluster.
+    String summary(ClusterImage image) {
+        var parts = new ArrayList<String>();
+        parts.add(messages.text("map.summary.members", image.members().size()));
+        if (image.isCurrent(UnreadPart.Part.INSTANCES)) {
+            parts.add(messages.text("map.summary.instances", image.instances().size()));
+        }
+        var loads =
+                image.members().stream()
+                        .filter(MemberImage::answers)
+                        .flatMap(member -> member.load().stream())
+                        .filter(load -> load.memoryTotal() > 0)
+                        .toList();
+        if (loads.size() == image.members().size()) {
+            parts.add(
+                    memory(
+                            loads.stream().mapToLong(MemberLoad::memoryTotal).sum(),
+                            loads.stream().mapToLong(MemberLoad::memoryUsed).sum()));
+        }
+        return String.join(" · ", parts);
+    }
+
+    /// Returns `54 of 64 GiB`, or for two amounts `54 → 30 of 64 GiB`.
+    String memory(long total, long... used) {
+        var whole = messages.quantities().bytes(total);
+        var unit = whole.substring(whole.indexOf(' ') + 1);
+        var amounts = Arrays.stream(used).mapToObj(messages.quantities()::bytes).toList();
+        var all = String.join(" → ", amounts);
+        boolean alike = amounts.stream().allMatch(one -> one.endsWith(" " + unit));
+        return messages.text("map.memory.of", alike ? all.replace(" " + unit, "") : all, whole);
     }
 
     String instance(InstanceDot dot) {

@@ -10,15 +10,13 @@ import javafx.css.PseudoClass;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
-import javafx.scene.Node;
 
 /// Previews the effect of dropping a member or instance that is dragged on the cluster map, from
 /// the first movement to the end of the drag.
 final class DragFeedback {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
 
-    /// The gap in pixels between the drag image and the drop areas; large enough for the image's
-    /// tilt.
+    /// The gap in pixels between the drag image and the drop areas.
     private static final double MARGIN = 8;
 
     private final Places places;
@@ -37,8 +35,8 @@ final class DragFeedback {
         this.stage = places.stage();
         this.actions = actions;
         this.item = item;
+        item.lift(places.dragLayer());
         if (!item.isOfMember()) {
-            item.liftName(places.dragLayer());
             return;
         }
         DropTarget usualTarget =
@@ -59,8 +57,6 @@ final class DragFeedback {
                     removal = Optional.of(found);
                     showLateForecast();
                 });
-        card().ifPresent(DragFeedback::highlight);
-        item.liftCard(card(), places.dragLayer());
         lift(true);
         places.newDomain().setVisible(lanes == LaneMode.FAILURE_DOMAINS && !item.fromTray());
         announce();
@@ -146,30 +142,10 @@ final class DragFeedback {
         item.say(sentence);
     }
 
-    /// Styles a card as selected for its drag image. The next redraw restores the real selection.
-    private static void highlight(Node card) {
-        switch (card) {
-            case MemberCard standing -> standing.select(true);
-            case TrayCard resting -> resting.select(true);
-            default -> throw new IllegalArgumentException("No card: " + card);
-        }
-    }
-
     private void lift(boolean up) {
         lifted = up;
         stage.lift(up && !item.fromTray() ? item.member() : null);
         trayCard().ifPresent(card -> card.lift(up));
-    }
-
-    private Optional<? extends Node> card() {
-        if (item.fromTray()) {
-            return trayCard();
-        }
-        return stage.shown().places().stream()
-                .filter(place -> place.card().member().equals(item.member()))
-                .filter(place -> place.lane().equals(item.lane()))
-                .flatMap(place -> stage.cardOf(place).stream())
-                .findFirst();
     }
 
     private Optional<TrayCard> trayCard() {

@@ -30,6 +30,10 @@ final class EdgeRoutes {
     /// Returns the corners of each edge, from the leader to the replica.
     static Map<Edge, List<Point2D>> of(List<Edge> edges) {
         var routes = new LinkedHashMap<Edge, List<Point2D>>();
+        if (edges.stream().anyMatch(edge -> edge.from().listing().isShown())) {
+            edges.forEach(edge -> routes.put(edge, overhead(edge)));
+            return routes;
+        }
         edges.forEach(edge -> routes.put(edge, straight(edge)));
         edges.stream()
                 .filter(edge -> straight(edge).isEmpty())
@@ -41,6 +45,28 @@ final class EdgeRoutes {
                     }
                 });
         return routes;
+    }
+
+    /// Returns the corners of an edge between cards of different heights, which only have their
+    /// tops in line. Edges that look alike share a track above the cards.
+    private static List<Point2D> overhead(Edge edge) {
+        var from = edge.from().bounds();
+        var to = edge.to().bounds();
+        var replica = edge.to().card();
+        int track = !replica.answers() ? 1 : replica.isStandby() ? -1 : 0;
+        double rise = 11 + 5 * track;
+        double x = edge.from().centreX() + START_GAP * track;
+        var corners = new ArrayList<Point2D>();
+        corners.add(new Point2D(x, from.getMinY()));
+        corners.add(new Point2D(x, from.getMinY() - rise));
+        if (from.getMinY() != to.getMinY()) {
+            double gutter = to.getMinX() - MapLayout.COLUMN_GAP / 2 - 3 * track;
+            corners.add(new Point2D(gutter, from.getMinY() - rise));
+            corners.add(new Point2D(gutter, to.getMinY() - rise));
+        }
+        corners.add(new Point2D(edge.to().centreX(), to.getMinY() - rise));
+        corners.add(new Point2D(edge.to().centreX(), to.getMinY()));
+        return corners;
     }
 
     /// Orders the replication edges that leave the leader's card on the same side and turn the same

@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.store.ClusterImage;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,12 @@ record FailureMarks(Set<String> failing, Set<String> promoted, boolean stopsData
                         .map(entry -> entry.getKey())
                         .collect(Collectors.toSet());
         return new FailureMarks(Set.copyOf(failing), promoted, impact.stopsDatabase());
+    }
+
+    /// Returns the impact of each failure domain's failure; empty if there is only one domain.
+    static Map<String, FailureImpact> ofDomains(ClusterImage image) {
+        var impacts = FailureImpact.ofDomains(image);
+        return impacts.size() > 1 ? impacts : Map.of();
     }
 
     Effect on(CardContent card) {

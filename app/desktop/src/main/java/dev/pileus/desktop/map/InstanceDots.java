@@ -55,6 +55,11 @@ final class InstanceDots extends Group {
         setMouseTransparent(true);
     }
 
+    /// Returns the height in which a number of instances stand below each other with their names.
+    static double heightFor(int count) {
+        return count * LARGE_PITCH;
+    }
+
     /// Draws the instances again for an area of another size.
     void setArea(double width, double height) {
         shownWidth = width;

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.map.MemberCard.Detail;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;

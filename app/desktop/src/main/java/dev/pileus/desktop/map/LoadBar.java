@@ -38,12 +38,16 @@ final class LoadBar extends Pane {
     /// @param newShare 0 when idle, 1 when full, more when overloaded
     void show(String text, double newShare) {
         label.setText(text);
-        var high = newShare >= NEARLY_FULL ? Tone.CAUTION : Tone.ACCENT;
-        ToneStyle.paint(this, newShare > 1 ? Tone.DANGER : high);
+        ToneStyle.paint(this, tone(newShare));
         if (newShare != share) {
             share = newShare;
             requestLayout();
         }
+    }
+
+    static Tone tone(double share) {
+        var high = share >= NEARLY_FULL ? Tone.CAUTION : Tone.ACCENT;
+        return share > 1 ? Tone.DANGER : high;
     }
 
     @Override

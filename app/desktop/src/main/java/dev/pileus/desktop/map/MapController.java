@@ -10,7 +10,6 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.state.Restarts;
 import dev.pileus.model.internal.status.DatabaseClients;
 import dev.pileus.model.internal.status.WhatIf;
-import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -68,6 +68,8 @@ public final class MapController {
     /// The number of card columns per lane in the current map layout; 0 to have it recomputed.
     private int columns;
 
+    private CardFacts facts;
+    private DrawnMoves moves = DrawnMoves.NONE;
     private Map<String, CardContent> cards = Map.of();
     private Map<String, FailureImpact> impacts = Map.of();
     private List<ExpectedMember> expected = List.of();
@@ -86,6 +88,8 @@ public final class MapController {
     @FXML private Button add;
     @FXML private Button form;
     @FXML private Button maintain;
+    @FXML private Button balance;
+    @FXML private Label summary;
     @FXML private VBox alone;
     @FXML private VBox loading;
     @FXML private Label newDomain;
@@ -110,6 +114,7 @@ public final class MapController {
         this.actions = actions;
         this.colours = new MapColours(look);
         this.texts = new CardTexts(messages);
+        this.facts = CardFacts.none(texts);
         this.stage =
                 new MapStage(
                         () -> new MemberCard(texts, colours),
@@ -144,7 +149,9 @@ public final class MapController {
                 });
         lifetime.follow(lanes, this::showLanes);
         stage.onCameraMoved(() -> zoom.setText(messages.quantities().share(stage.camera().zoom())));
-        new ZoomPlacement(toolbar, footer, zooming, maintain, add).install();
+        new ZoomPlacement(toolbar, footer, zooming, maintain, balance, add).install();
+        var gap = (Pane) summary.getParent();
+        summary.visibleProperty().bind(gap.widthProperty().greaterThan(summary.widthProperty()));
         stage.room().size().subscribe((_, _) -> refresh());
         root.addEventFilter(
                 KeyEvent.KEY_PRESSED,
@@ -179,6 +186,22 @@ public final class MapController {
         content.getChildren().add(node);
     }
 
+    /// Adds a node directly below the lanes.
+    void addBar(Node node) {
+        content.getChildren().add(content.getChildren().indexOf(footer), node);
+    }
+
+    /// Draws proposed moves on the cards.
+    void showMoves(DrawnMoves proposed) {
+        moves = proposed;
+        show(shown);
+    }
+
+    /// Returns the instances that have a row, whose addresses are wanted.
+    ObservableValue<List<InstanceKey>> listed() {
+        return stage.listed();
+    }
+
     /// Shows the map as it was at a past time, with selection and changes disabled. An empty value
     /// returns to the present.
     void showPast(Optional<PastMap> moment) {
@@ -197,6 +220,7 @@ public final class MapController {
             show(shown);
             return;
         }
+        summary.setText("");
         alone.setVisible(false);
         loading.setVisible(false);
         List.of(stage, tray, footer)
@@ -212,11 +236,13 @@ public final class MapController {
             return;
         }
         cards = CardContent.allOf(image);
-        impacts = impacts(image);
+        facts = new CardFacts(image, moves, texts);
+        impacts = FailureMarks.ofDomains(image);
         expected = ExpectedMember.of(image);
         groupNames = image.groups().stream().map(group -> group.name()).toList();
         underway = actions.underway();
         boolean isAlone = image.isRead() && !image.cluster().enabled();
+        summary.setText(isAlone || cards.isEmpty() ? "" : texts.summary(image));
         alone.setVisible(isAlone);
         stage.setVisible(!isAlone);
         tray.setVisible(!isAlone);
@@ -227,12 +253,6 @@ public final class MapController {
                         && !(image.link() instanceof Link.Interrupted));
         offerToGrow();
         refresh();
-    }
-
-    /// Returns the impact of each failure domain's failure; empty if there is only one domain.
-    private static Map<String, FailureImpact> impacts(ClusterImage image) {
-        var impacts = FailureImpact.ofDomains(image);
-        return impacts.size() > 1 ? impacts : Map.of();
     }
 
     /// Highlights the members or the instance that the window has selected.
@@ -246,8 +266,9 @@ public final class MapController {
         menu.offer(add, MapMenu.ADD, messages);
         menu.offer(form, "cluster.form", messages);
         menu.offer(maintain, MapMenu.MAINTAIN, messages);
+        menu.offer(balance, MapView.BALANCE, messages);
         if (past.isPresent()) {
-            for (var button : List.of(add, form, maintain)) {
+            for (var button : List.of(add, form, maintain, balance)) {
                 Widgets.show(button, false);
             }
         }
@@ -336,13 +357,14 @@ public final class MapController {
                                 cards.values(),
                                 expected,
                                 lanes.get() == LaneMode.GROUPS ? groupNames : List.of(),
-                                view)
+                                view,
+                                card -> card.dots().size() + moves.to(card.member()).size())
                         .withImpacts(lane ->
                                 lanes.get() == LaneMode.FAILURE_DOMAINS
                                         ? Optional.ofNullable(impacts.get(lane.name()))
                                         : Optional.empty());
         columns = stage.getWidth() > 0 && stage.getHeight() > 0 ? layout.columns() : 0;
-        stage.show(layout, lanes.get() == LaneMode.RAFT ? showRaft() : _ -> "");
+        stage.show(layout, lanes.get() == LaneMode.RAFT ? showRaft() : _ -> "", facts);
         showSelection();
     }
 
@@ -361,19 +383,10 @@ public final class MapController {
         }
         var members = selection.members();
         var failure = FailureMarks.NONE;
-        var remark = "";
-        var unread =
-                shown.unread().stream().filter(one -> one.part() == Part.INSTANCES).findFirst();
-        if (shown.pending().contains(Part.INSTANCES)) {
-            remark = messages.text("map.loading.instances");
-        } else if (unread.isPresent() && !footer.previewsFailure().get()) {
-            remark =
-                    messages.text(
-                            "map.instances.outdated",
-                            messages.text(LoginTexts.orVerbatim(unread.get().reason())));
-        } else if (footer.previewsFailure().get() && members.isEmpty()) {
-            remark = messages.text("map.whatIf.hint");
-        } else if (footer.previewsFailure().get()) {
+        var remark = footer.remarkOn(shown);
+        if (footer.previewsFailure().get()
+                && !members.isEmpty()
+                && !shown.pending().contains(Part.INSTANCES)) {
             var impact = FailureImpact.of(shown, members);
             failure = FailureMarks.of(shown, members, impact);
             remark = messages.text(WhatIf.of(shown, members, impact).sentences());

@@ -1,6 +1,9 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;
@@ -19,6 +22,7 @@ import javafx.scene.shape.Line;
 final class MapFooter extends HBox {
     private static final double HEIGHT = 28;
 
+    private final Messages messages;
     private final HBox legend = Widgets.row(12);
     private final Label remark = new Label();
     private final Tooltip wholeRemark = Widgets.tooltip("");
@@ -27,6 +31,7 @@ final class MapFooter extends HBox {
 
     MapFooter(Messages messages) {
         super(4);
+        this.messages = messages;
         getStyleClass().addAll("map-footer", "view-toolbar");
         setAlignment(Pos.CENTER_LEFT);
         setPrefHeight(HEIGHT);
@@ -69,6 +74,22 @@ final class MapFooter extends HBox {
 
     void offerPreview(boolean offered) {
         whatIf.setVisible(offered);
+    }
+
+    /// Returns what there is to say while no failure is marked; empty for nothing.
+    String remarkOn(ClusterImage image) {
+        if (image.pending().contains(Part.INSTANCES)) {
+            return messages.text("map.loading.instances");
+        }
+        if (whatIf.isSelected()) {
+            return messages.text("map.whatIf.hint");
+        }
+        return image.unread().stream()
+                .filter(one -> one.part() == Part.INSTANCES)
+                .map(one -> messages.text(LoginTexts.orVerbatim(one.reason())))
+                .map(reason -> messages.text("map.instances.outdated", reason))
+                .findFirst()
+                .orElse("");
     }
 
     /// Shows the legend for the map's replication edges, or a remark.

@@ -141,9 +141,7 @@ final class MapGestures {
         var point = scenePoint(event);
         if (panFrom != null) {
             stage.setCursor(Cursor.CLOSED_HAND);
-            stage.lookThrough(
-                    stage.camera()
-                            .moved(point.getX() - panFrom.getX(), point.getY() - panFrom.getY()));
+            stage.pan(point.getX() - panFrom.getX(), point.getY() - panFrom.getY());
             panFrom = point;
         }
         if (drag == null) {
@@ -251,6 +249,7 @@ final class MapGestures {
     private void hovered(MouseEvent event) {
         var text =
                 stage.dotAt(scenePoint(event))
+                        .filter(_ -> !stage.isListing())
                         .map(texts::instance)
                         .or(() -> stage.markAt(event.getX(), event.getY()).map(texts::accessible));
         if (text.isEmpty()) {

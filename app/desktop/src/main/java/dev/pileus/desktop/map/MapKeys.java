@@ -9,8 +9,9 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 
-/// Handles the keyboard on the map: arrow keys move between cards, including those in the tray, and
-/// Enter opens the inspector. The shortcuts for member actions are handled by the window.
+/// Handles the keyboard on the map: arrow keys move between cards, including those in the tray;
+/// with Shift they move between the instances of a card. Enter opens what is selected. The
+/// shortcuts for member actions are handled by the window.
 final class MapKeys {
     /// The weight of sideways distance, relative to distance in the arrow key's direction, when
     /// choosing the next card to select.
@@ -34,7 +35,7 @@ final class MapKeys {
     }
 
     private void pressed(KeyEvent event) {
-        if (event.isShortcutDown() ? zoomed(event.getCode()) : acted(event.getCode())) {
+        if (event.isShortcutDown() ? zoomed(event.getCode()) : acted(event)) {
             event.consume();
         }
     }
@@ -51,15 +52,16 @@ final class MapKeys {
         return true;
     }
 
-    private boolean acted(KeyCode key) {
+    private boolean acted(KeyEvent event) {
+        var key = event.getCode();
         if (selection.isLocked()) {
             return key.isArrowKey(); // keeps the focus on the map
         }
         return switch (key) {
             case LEFT -> step(-1, 0);
             case RIGHT -> step(1, 0);
-            case UP -> step(0, -1);
-            case DOWN -> step(0, 1);
+            case UP -> event.isShiftDown() ? stepInside(-1) : step(0, -1);
+            case DOWN -> event.isShiftDown() ? stepInside(1) : step(0, 1);
             case ENTER -> inspect();
             default -> false;
         };
@@ -67,10 +69,41 @@ final class MapKeys {
 
     private boolean inspect() {
         var member = selection.member();
+        var instance = selection.instance();
         if (member != null) {
             selection.inspect(member);
+        } else if (instance != null) {
+            selection.inspect(instance);
         }
-        return member != null;
+        return member != null || instance != null;
+    }
+
+    /// Returns the card of the selected member or instance.
+    private Optional<CardContent> current() {
+        return stage.shown().places().stream()
+                .map(MapLayout.Place::card)
+                .filter(card -> card.member().equals(selection.member()) || position(card) >= 0)
+                .findFirst();
+    }
+
+    private int position(CardContent card) {
+        return selection.instance() == null
+                ? -1
+                : card.dots().stream().map(InstanceDot::key).toList().indexOf(selection.instance());
+    }
+
+    /// Selects the next or previous instance of the current card; the member precedes the first.
+    private boolean stepInside(int step) {
+        current()
+                .ifPresent(card -> {
+                    int next = Math.min(position(card) + step, card.dots().size() - 1);
+                    if (next < 0) {
+                        selection.select(card.member());
+                    } else {
+                        selection.select(card.dots().get(next).key());
+                    }
+                });
+        return true;
     }
 
     /// A card's bounds in the scene, whether visible or not, and the action that scrolls it into
@@ -97,7 +130,8 @@ final class MapKeys {
     /// that the focus stays on the map at its edge.
     private boolean step(int dx, int dy) {
         var spots = spots();
-        var here = spots.stream().filter(spot -> spot.member().equals(selection.member()));
+        var member = current().map(CardContent::member).orElse(selection.member());
+        var here = spots.stream().filter(spot -> spot.member().equals(member));
         var next =
                 here.findFirst()
                         .map(from -> nearest(from, spots, dx, dy))

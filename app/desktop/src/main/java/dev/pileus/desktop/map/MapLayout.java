@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 
@@ -87,7 +88,7 @@ record MapLayout(
 
     /// The position of one member card on the map. In the group view a member has a card in each of
     /// its groups; in the Raft view `lane` is empty.
-    record Place(CardContent card, String lane, Rectangle2D bounds) {
+    record Place(CardContent card, String lane, Rectangle2D bounds, Listing listing) {
         double centreX() {
             return bounds.getMinX() + bounds.getWidth() / 2;
         }
@@ -113,6 +114,19 @@ record MapLayout(
             Collection<ExpectedMember> expected,
             Collection<String> laneNames,
             Viewport view) {
+        return of(mode, cards, expected, laneNames, view, card -> card.dots().size());
+    }
+
+    /// Computes the map layout for cards that may list more than their own instances.
+    ///
+    /// @param lines counts the rows of a card; not called for a large cluster
+    static MapLayout of(
+            LaneMode mode,
+            Collection<CardContent> cards,
+            Collection<ExpectedMember> expected,
+            Collection<String> laneNames,
+            Viewport view,
+            ToIntFunction<CardContent> lines) {
         if (mode == LaneMode.RAFT) {
             return RaftRows.of(cards);
         }
@@ -139,10 +153,11 @@ record MapLayout(
         var sizes = new ArrayList<Integer>();
         byLane.forEach((lane, members) ->
                 sizes.add(members.size() + waiting.getOrDefault(lane, List.of()).size()));
-        var grid = CardGrid.filling(sizes, view);
+        var fit = ListingGrid.of(List.copyOf(byLane.values()), sizes, view, lines);
+        var grid = fit.grid();
         // Stretches the lanes to fill the viewport at the zoom that fits them, which enlarges the
         // drop targets and aligns their frames with the view's title and the maintenance tray.
-        var zoom = grid.zoom(view);
+        var zoom = fit.zoom();
         var height = view.height() / zoom;
         var spare = (view.width() / zoom - grid.width()) / Math.max(1, sizes.size());
         var lanes = new ArrayList<Lane>();
@@ -164,10 +179,11 @@ record MapLayout(
                             new Rectangle2D(x, 0, width, height)));
             int slot = 0;
             for (var member : members) {
-                places.add(new Place(member, lane, grid.slot(slot++, x)));
+                var bounds = fit.slot(slot++, x, () -> lines.applyAsInt(member));
+                places.add(new Place(member, lane, bounds, fit.listing()));
             }
             for (var member : joining) {
-                expectedPlaces.add(new ExpectedPlace(member, lane, grid.slot(slot++, x)));
+                expectedPlaces.add(new ExpectedPlace(member, lane, fit.slot(slot++, x, () -> 0)));
             }
             x += width + CardGrid.LANE_GAP;
         }
@@ -178,6 +194,11 @@ record MapLayout(
                 Math.max(0, x - CardGrid.LANE_GAP),
                 height,
                 places.isEmpty() ? 0 : grid.columns());
+    }
+
+    /// Returns whether the cards list their instances in rows at full detail.
+    boolean isListing() {
+        return !places.isEmpty() && places.getFirst().listing().isShown();
     }
 
     /// Returns a copy of the layout in which each lane carries the impact of all its members

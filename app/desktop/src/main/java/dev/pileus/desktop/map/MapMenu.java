@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
-/// The context menus of the map: a member's actions on its card, and on the free area of a lane,
-/// the actions that add a member and that maintain the lane's members.
+/// The context menus of the map: a member's or an instance's actions on its card, and on the free
+/// area of a lane, the actions that add a member and that maintain the lane's members.
 final class MapMenu {
     /// The ID of the window-wide action that adds a member. It cannot be told a failure domain, so
     /// a lane's context menu uses only its title and icon.
@@ -54,6 +55,15 @@ final class MapMenu {
                 ContextMenuEvent.CONTEXT_MENU_REQUESTED,
                 event -> {
                     var place = stage.placeAt(event.getX(), event.getY());
+                    var dot = stage.dotAt(new Point2D(event.getSceneX(), event.getSceneY()));
+                    if (dot.isPresent()) {
+                        selection.select(dot.get().key());
+                        open(
+                                new Entity.Instance(dot.get().project(), dot.get().name()),
+                                stage,
+                                event);
+                        return;
+                    }
                     open(place.map(MapLayout.Place::card), stage, event, selection);
                     if (place.isEmpty()) {
                         stage.laneAt(event.getX(), event.getY())
@@ -95,7 +105,11 @@ final class MapMenu {
         if (!selection.members().contains(member)) {
             selection.select(member);
         }
-        var entity = Entity.ofMembers(selection.members());
+        open(Entity.ofMembers(selection.members()), owner, event);
+    }
+
+    private void open(Entity entity, Node owner, ContextMenuEvent event) {
+        menu.hide();
         var items = ActionMenu.items(actions.offeredFor(entity), entity, messages);
         if (!items.isEmpty()) {
             show(items, owner, event);

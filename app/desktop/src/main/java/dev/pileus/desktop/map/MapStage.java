@@ -1,7 +1,6 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.EdgeLine.Edge;
-import dev.pileus.desktop.map.MemberCard.Detail;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
@@ -13,6 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
@@ -25,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 /// The pannable, zoomable viewport of the cluster map. Only visible member cards are JavaFX nodes;
 /// at low zoom, members are drawn as dots on a canvas instead.
 final class MapStage extends Region {
-    private final Function<ExpectedMember, ExpectedCard> newExpected;
     private final CardTexts texts;
     private final Pane world = new Pane();
     private final Pane laneLayer = new Pane();
     private final Pane edgeLayer = new Pane();
-    private final Pane expectedLayer = new Pane();
+    private final ExpectedLayer expectedLayer;
     private final Pane cardLayer = new Pane();
     private final MarksCanvas marks;
     private final Affine transform = new Affine();
     private final CardPool pool;
     private final HeldSize room = new HeldSize(this);
+    private final ObjectProperty<List<InstanceKey>> listed = new SimpleObjectProperty<>(List.of());
     private MapLayout layout = MapLayout.EMPTY;
     private Camera camera = Camera.START;
     private boolean fitted = true;
@@ -46,6 +48,7 @@ final class MapStage extends Region {
     private Map<String, Integer> arrivals = Map.of();
     private FailureMarks failure = FailureMarks.NONE;
     private PastMap.Marks differing = PastMap.Marks.NONE;
+    private CardFacts facts;
     private Function<CardContent, String> duties = _ -> "";
 
     /// Creates an empty map viewport.
@@ -56,8 +59,9 @@ final class MapStage extends Region {
             Function<ExpectedMember, ExpectedCard> newExpected,
             CardTexts texts,
             MapColours colours) {
-        this.newExpected = newExpected;
+        expectedLayer = new ExpectedLayer(newExpected);
         this.texts = texts;
+        facts = CardFacts.none(texts);
         pool = new CardPool(cardLayer, newCard);
         marks = new MarksCanvas(colours);
         getStyleClass().add("map-stage");
@@ -79,15 +83,17 @@ final class MapStage extends Region {
     /// Draws a layout of the cluster's current state.
     ///
     /// @param newDuties gives the text that a card shows in place of its instances; empty for none
-    void show(MapLayout newLayout, Function<CardContent, String> newDuties) {
+    void show(MapLayout newLayout, Function<CardContent, String> newDuties, CardFacts newFacts) {
         duties = newDuties;
-        differing = PastMap.Marks.NONE;
+        facts = newFacts;
+        differing = facts.moves().marks();
         draw(newLayout);
     }
 
     /// Draws a layout of a past cluster state, with nothing selected and no failure previewed.
     void showPast(MapLayout newLayout, PastMap.Marks newDiffering) {
         duties = _ -> "";
+        facts = CardFacts.none(texts);
         differing = newDiffering;
         failure = FailureMarks.NONE;
         selected = Set.of();
@@ -99,7 +105,7 @@ final class MapStage extends Region {
         layout = newLayout;
         drawLanes();
         drawEdges();
-        drawExpected();
+        expectedLayer.show(layout);
         if (fitted) {
             camera = fittedCamera();
         }
@@ -117,6 +123,15 @@ final class MapStage extends Region {
 
     MapLayout shown() {
         return layout;
+    }
+
+    /// Returns whether the cards list their instances in rows at the current zoom.
+    boolean isListing() {
+        return layout.isListing() && Detail.at(camera.zoom()) == Detail.FULL;
+    }
+
+    ObservableValue<List<InstanceKey>> listed() {
+        return listed;
     }
 
     Camera camera() {
@@ -138,6 +153,13 @@ final class MapStage extends Region {
         fitted = false;
         camera = newCamera;
         applyCamera();
+    }
+
+    /// Moves the map with the pointer, unless all of it is shown.
+    void pan(double dx, double dy) {
+        if (!fitted) {
+            lookThrough(camera.panned(dx, dy, layout, getWidth(), getHeight()));
+        }
     }
 
     void zoom(double factor) {
@@ -196,7 +218,7 @@ final class MapStage extends Region {
         return layout.lanes().stream().filter(lane -> lane.bounds().contains(point)).findFirst();
     }
 
-    /// Returns the instance whose dot is at a point in scene coordinates, if any.
+    /// Returns the instance whose dot or row is at a point in scene coordinates, if any.
     Optional<InstanceDot> dotAt(Point2D scene) {
         var point = sceneToLocal(scene);
         return placeAt(point.getX(), point.getY())
@@ -257,6 +279,7 @@ final class MapStage extends Region {
             marks.clear();
             showCards(detail);
         }
+        listed.set(pool.shown().stream().flatMap(MemberCard::listed).toList());
         cameraMoved.run();
     }
 
@@ -269,11 +292,16 @@ final class MapStage extends Region {
             var member = place.card().member();
             var card = pool.take(place);
             card.setCardSize(place.bounds().getWidth(), place.bounds().getHeight());
-            card.show(place.card(), duties.apply(place.card()), detail);
+            card.show(place.card(), duties.apply(place.card()), detail, place.listing());
+            if (card.isListing()) {
+                int rows = place.listing().rows();
+                card.showSheet(facts.sheet(place.card(), rows, marked, differing.instances()));
+            }
             card.showEffect(failure.on(place.card()));
             card.select(selected.contains(member));
             card.mark(marked);
-            card.showDifference(differing);
+            boolean inRows = card.isListing() && !facts.moves().isEmpty();
+            card.showDifference(inRows ? PastMap.Marks.NONE : differing);
             card.lift(member.equals(lifted));
             card.showArrivals(arrivals.getOrDefault(member, 0));
             card.relocate(place.bounds().getMinX(), place.bounds().getMinY());
@@ -297,27 +325,6 @@ final class MapStage extends Region {
                         .toList();
         if (!frames.equals(laneLayer.getChildren())) {
             laneLayer.getChildren().setAll(frames);
-        }
-    }
-
-    /// Rebuilds the cards of expected members, which are few and show a countdown. Keeps the node
-    /// of an unchanged card, since a button that is replaced while pressed does not fire.
-    private void drawExpected() {
-        var before = expectedLayer.getChildren().stream().map(ExpectedCard.class::cast).toList();
-        // Tracks the old card nodes that are still free for reuse. A server in several groups has
-        // identical cards, one per lane, which must not share a node.
-        var unused = new ArrayList<>(before);
-        var cards = new ArrayList<ExpectedCard>();
-        for (var place : layout.expected()) {
-            var fresh = newExpected.apply(place.member());
-            var card = unused.stream().filter(fresh::isLike).findFirst().orElse(fresh);
-            unused.remove(card);
-            card.setPrefSize(place.bounds().getWidth(), place.bounds().getHeight());
-            card.relocate(place.bounds().getMinX(), place.bounds().getMinY());
-            cards.add(card);
-        }
-        if (!cards.equals(before)) {
-            expectedLayer.getChildren().setAll(cards);
         }
     }
 

@@ -31,6 +31,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /// language changes, and so preserves whether members are arranged by failure domain, group or Raft
 /// role.
 public final class MapView implements Content {
+    /// ID of the action that shows the map with the moves that would balance the cluster.
+    public static final String BALANCE = "cluster.balance";
+
     private final Shell shell;
     private final ShownCluster cluster;
     private final MapActions actions;
@@ -97,7 +100,25 @@ public final class MapView implements Content {
         lifetime.atEnd(() -> drawn = null);
         // Pauses map updates while another view is shown, and resumes with the latest cluster
         // state.
-        lifetime.follow(cluster.image().when(node.parentProperty().isNotNull()), map::show);
+        var inView = node.parentProperty().isNotNull();
+        var states = cluster.states();
+        var listed = map.listed().when(inView);
+        states.watch(
+                () ->
+                        listed.getValue().stream()
+                                .filter(_ -> inView.get())
+                                .map(key -> new Entity.Instance(key.project(), key.name())),
+                lifetime);
+        lifetime.follow(listed, _ -> states.update());
+        lifetime.follow(inView, _ -> states.update());
+        lifetime.follow(cluster.image().when(inView), _ -> map.show(states.image().getValue()));
+        lifetime.follow(
+                states.image().when(inView),
+                polled -> {
+                    if (!listed.getValue().isEmpty()) {
+                        map.show(polled);
+                    }
+                });
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
         lifetime.follow(past, map::showPast);

@@ -6,7 +6,9 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
@@ -29,10 +31,11 @@ final class MemberCard extends Pane {
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final PseudoClass FAILING = PseudoClass.getPseudoClass("failing");
+    private static final PseudoClass LISTING = PseudoClass.getPseudoClass("listing");
     private static final double LEFT = 14;
 
     private static final double DOTS_TOP = 76;
-    private static final double DOTS_HEIGHT = 54;
+    static final double DOTS_HEIGHT = 54;
     private static final double BOTTOM_ROW = 154;
 
     private final CardTexts texts;
@@ -48,6 +51,8 @@ final class MemberCard extends Pane {
     private final Label message = Widgets.label("", "member-message");
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
+    private @Nullable CardList list;
+    private Listing listing = Listing.NONE;
     private @Nullable Tooltip fullText;
     private @Nullable CardContent content;
     private String duty = "";
@@ -79,9 +84,19 @@ final class MemberCard extends Pane {
     ///
     /// @param newDuty the description of the member's database role, which replaces its instances
     ///   and load; empty outside the Raft view
-    void show(CardContent newContent, String newDuty, Detail newDetail) {
-        if (newContent.equals(content) && newDuty.equals(duty) && newDetail == detail) {
+    /// @param room the rows that the card has room for; used only at full detail
+    void show(CardContent newContent, String newDuty, Detail newDetail, Listing room) {
+        var newListing = newDetail == Detail.FULL ? room : Listing.NONE;
+        if (newContent.equals(content)
+                && newDuty.equals(duty)
+                && newDetail == detail
+                && newListing.equals(listing)) {
             return;
+        }
+        listing = newListing;
+        if (!isListing() && list != null) {
+            getChildren().remove(list);
+            list = null;
         }
         content = newContent;
         duty = newDuty;
@@ -98,22 +113,40 @@ final class MemberCard extends Pane {
                                 .limit(detail == Detail.MEDIUM ? 1 : Long.MAX_VALUE)
                                 .map(badge -> badgeNode(newContent, badge))
                                 .toList());
-        needed.setVisible(detailed && newContent.needed());
         groups.getChildren().setAll(newContent.groups().stream().map(MemberCard::chip).toList());
-        dots.setVisible(detailed && duty.isEmpty());
+        dots.setVisible(detailed && duty.isEmpty() && !isListing());
         if (dots.isVisible()) {
             dots.show(newContent.dots(), full);
         }
         boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty();
-        showLoad(newContent.load(), detailed && calm);
+        showLoad(newContent.load(), detailed && calm && !isListing());
         showCondition(newContent, detailed && !calm);
-        groups.setVisible(full && (calm || message.getText().isEmpty()));
+        groups.setVisible(full && (calm || isListing() || message.getText().isEmpty()));
+        pseudoClassStateChanged(LISTING, isListing());
         pseudoClassStateChanged(COMPACT, detail == Detail.COMPACT);
         pseudoClassStateChanged(MEDIUM, detail == Detail.MEDIUM);
         pseudoClassStateChanged(SILENT, newContent.isMissing());
         setAccessibleText(texts.accessible(newContent));
         updateTag();
         requestLayout();
+    }
+
+    /// Returns whether the card lists its instances in rows, rather than as dots.
+    boolean isListing() {
+        return listing.isShown();
+    }
+
+    /// Fills the figures and rows of a card that lists its instances.
+    void showSheet(CardFacts.Sheet sheet) {
+        if (list == null) {
+            list = new CardList(texts);
+            getChildren().addFirst(list);
+        }
+        list.show(sheet, listing, !condition.isVisible());
+    }
+
+    Stream<InstanceKey> listed() {
+        return list == null ? Stream.empty() : list.instances();
     }
 
     /// Sets the card's size in map units. The instances get the height beyond the usual one.
@@ -212,10 +245,16 @@ final class MemberCard extends Pane {
     /// instances, the effect of a previewed failure, or a difference from the present.
     private void updateTag() {
         var previewed = content == null ? "" : texts.effect(effect, content);
-        tag.setText(arriving > 0 ? texts.arrivals(arriving) : previewed + difference);
+        var lasting = previewed.isEmpty() ? difference : previewed;
+        tag.setText(arriving > 0 ? texts.arrivals(arriving) : lasting);
         tag.setVisible(!tag.getText().isEmpty());
+        needed.setVisible(
+                content != null
+                        && content.needed()
+                        && detail != Detail.COMPACT
+                        && !(isListing() && tag.isVisible()));
         boolean harmless =
-                arriving > 0 || effect == FailureMarks.Effect.PROMOTED || !difference.isEmpty();
+                arriving > 0 || effect == FailureMarks.Effect.PROMOTED || previewed.isEmpty();
         ToneStyle.paint(tag, harmless ? Tone.ACCENT : Tone.DANGER);
         address.setVisible(
                 detail == Detail.FULL
@@ -229,8 +268,11 @@ final class MemberCard extends Pane {
         return Optional.ofNullable(content);
     }
 
-    /// Returns the instance whose dot is at a point in scene coordinates, if any.
+    /// Returns the instance whose dot or row is at a point in scene coordinates, if any.
     Optional<InstanceDot> dotAt(Point2D scene) {
+        if (list != null) {
+            return list.at(scene);
+        }
         if (!dots.isVisible()) {
             return Optional.empty();
         }
@@ -245,9 +287,14 @@ final class MemberCard extends Pane {
 
     @Override
     protected void layoutChildren() {
+        if (list != null) {
+            list.resizeRelocate(0, 0, getPrefWidth(), getPrefHeight());
+            layoutHeading();
+            return;
+        }
         var compact = detail == Detail.COMPACT;
         var right = getPrefWidth() - LEFT;
-        place(status, LEFT + 1, compact ? 30 : 19);
+        CardList.place(status, LEFT + 1, compact ? 35 : 24, 10);
         var nameLeft = compact ? 46 : 34;
         var addressWidth =
                 address.isVisible() ? Math.min(address.prefWidth(-1), innerWidth() / 2 + 5) : 0;
@@ -281,6 +328,39 @@ final class MemberCard extends Pane {
         groups.resizeRelocate(LEFT, BOTTOM_ROW + extraHeight(), innerWidth() - neededWidth, 20);
     }
 
+    /// Lays out the heading of a card with rows in one line. What does not fit is left out: first
+    /// groups, then the address, then further roles.
+    private void layoutHeading() {
+        double left = CardList.INSET;
+        double right = getPrefWidth() - left;
+        double middle = listing.tight() ? 20 : 24;
+        CardList.place(status, left - 1, middle, 10);
+        for (var notice : List.of(tag, needed)) {
+            if (notice.isVisible()) {
+                right -= notice.prefWidth(-1);
+                CardList.place(notice, right, middle, notice.prefWidth(-1));
+                right -= 6;
+            }
+        }
+        double x = left + 18;
+        double role =
+                badges.getChildren().stream().limit(1).mapToDouble(one -> one.prefWidth(-1)).sum();
+        x += CardList.place(name, x, middle, Math.max((right - x) / 2, right - x - role - 12)) + 10;
+        x += CardList.placeWhole(badges, x, middle, right - x);
+        double addressLeft = right - address.prefWidth(-1);
+        address.setVisible(!tag.isVisible() && x <= addressLeft);
+        CardList.place(address, addressLeft, middle, right - addressLeft);
+        CardList.placeWhole(groups, x, middle, (address.isVisible() ? addressLeft - 6 : right) - x);
+
+        double width = getPrefWidth() - 2 * left;
+        double top = 2 * middle - 2;
+        double height = condition.prefHeight(width);
+        condition.resizeRelocate(left, top, width, height);
+        double room = Math.max(0, listing.head() - top - height);
+        message.resizeRelocate(
+                left, top + height, width, Math.min(room, message.prefHeight(width)));
+    }
+
     private void layoutCondition() {
         if (!condition.isVisible()) {
             return;
@@ -299,10 +379,6 @@ final class MemberCard extends Pane {
                 LEFT, top + height, innerWidth(), Math.min(room, message.prefHeight(innerWidth())));
     }
 
-    private static void place(Region part, double x, double y) {
-        part.resizeRelocate(x, y, part.prefWidth(-1), part.prefHeight(-1));
-    }
-
     private Node badgeNode(CardContent card, RoleBadge badge) {
         var sign = texts.sign(badge);
         boolean inWords = detail != Detail.COMPACT || sign.isEmpty();
@@ -317,33 +393,5 @@ final class MemberCard extends Pane {
         var row = new HBox(6);
         row.setMinHeight(Region.USE_PREF_SIZE);
         return row;
-    }
-
-    /// The level of detail at which a card is drawn, which depends on the zoom.
-    enum Detail {
-        /// The highest level of detail, at which the card also shows the address, groups and
-        /// instance names.
-        FULL,
-        /// The level of detail that shows name, state, database role, instances and load, in a font
-        /// size that stays readable.
-        MEDIUM,
-        /// The level of detail that shows only name, state and role badges, in a larger font.
-        COMPACT,
-        /// The lowest level of detail: the member is a coloured dot on a canvas, with no card node.
-        MARK;
-
-        private static final double FULL_FROM = 0.72;
-        private static final double MEDIUM_FROM = 0.48;
-        private static final double COMPACT_FROM = 0.24;
-
-        static Detail at(double zoom) {
-            if (zoom >= FULL_FROM) {
-                return FULL;
-            }
-            if (zoom >= MEDIUM_FROM) {
-                return MEDIUM;
-            }
-            return zoom >= COMPACT_FROM ? COMPACT : MARK;
-        }
     }
 }

@@ -100,11 +100,16 @@ public final class PastMap {
                 int fewer = gone.getOrDefault(member.name(), 0);
                 int more = come.getOrDefault(member.name(), 0);
                 if (fewer + more > 0) {
-                    var counts = (fewer > 0 ? "−" + fewer : "") + (more > 0 ? " +" + more : "");
-                    tags.putIfAbsent(member.name(), Phrase.verbatim(counts.strip()));
+                    tags.putIfAbsent(member.name(), counts(fewer, more));
                 }
             }
             return new Marks(tags, instances);
+        }
+
+        /// Returns the tag of a member that loses and gains instances.
+        static Phrase counts(int fewer, int more) {
+            var counts = (fewer > 0 ? "−" + fewer : "") + (more > 0 ? " +" + more : "");
+            return Phrase.verbatim(counts.strip());
         }
 
         private static Phrase tag(MapChange change) {

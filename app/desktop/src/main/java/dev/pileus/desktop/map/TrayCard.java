@@ -29,6 +29,7 @@ final class TrayCard extends VBox {
     private final Label name = Widgets.label("", "member-name");
     private final Label home = Widgets.label("", "chip");
     private final Label state = Widgets.label("", "tray-state");
+    private final Label needed;
     private final HBox badges = new HBox(4);
     private final InstanceDots dots;
     private final HBox dotsRow = new HBox();
@@ -38,6 +39,8 @@ final class TrayCard extends VBox {
     TrayCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
         dots = new InstanceDots(WIDTH - 24, 12, colours);
+        needed = Widgets.label(texts.neededTag(), "needed");
+        needed.setMinWidth(USE_PREF_SIZE);
         getStyleClass().add("tray-card");
         setAccessibleRole(AccessibleRole.BUTTON);
         setMinWidth(USE_PREF_SIZE);
@@ -51,7 +54,8 @@ final class TrayCard extends VBox {
         dotsRow.setAlignment(Pos.CENTER_LEFT);
         dotsRow.setMinHeight(16);
         dotsRow.setPrefHeight(16);
-        getChildren().addAll(heading, state, dotsRow, progress);
+        getChildren()
+                .addAll(heading, Widgets.row(8, state, Widgets.gap(), needed), dotsRow, progress);
     }
 
     /// Fills the card with the data of a member in maintenance.
@@ -80,6 +84,7 @@ final class TrayCard extends VBox {
                         .orElseGet(() -> texts.inMaintenance(shown, restarted)));
         boolean back = restarted && shown.answers() && busy.isEmpty();
         ToneStyle.paint(state, back ? Tone.OK : shown.presence().tone());
+        Widgets.show(needed, shown.needed());
         pseudoClassStateChanged(SILENT, shown.isMissing());
         Widgets.show(progress, busy.isPresent());
         progress.setProgress(busy.map(TrayProgress::share).orElse(0.0));

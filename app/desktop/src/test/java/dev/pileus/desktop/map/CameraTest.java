@@ -2,7 +2,7 @@ package dev.pileus.desktop.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.map.MemberCard.Detail;
+import java.util.List;
 import javafx.geometry.Point2D;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +14,16 @@ class CameraTest {
         var before = camera.toMap(pivot.getX(), pivot.getY());
         var after = camera.zoomed(1.7, pivot).toMap(pivot.getX(), pivot.getY());
         assertThat(after.distance(before)).isLessThan(1e-9);
+    }
+
+    @Test
+    void pansOnlyAsFarAsAnEdgeOfTheMap() {
+        var map = new MapLayout(List.of(), List.of(), List.of(), 400, 1000, 1);
+
+        assertThat(Camera.START.panned(-900, -900, map, 600, 600))
+                .isEqualTo(new Camera(1, 0, -400));
+        assertThat(Camera.START.panned(900, 900, map, 600, 600)).isEqualTo(new Camera(1, 200, 0));
+        assertThat(new Camera(1, -50, 0).panned(-9, 0, map, 600, 600).offsetX()).isEqualTo(-50);
     }
 
     @Test

@@ -71,7 +71,13 @@ class EdgeRoutesTest {
         Collections.shuffle(cards, random);
         var expected = new ExpectedMember("new", "rack-1", List.of("default"), Optional.empty());
         var view = new MapLayout.Viewport(400 + random.nextInt(1600), 200 + random.nextInt(900), 0);
-        return MapLayout.of(mode, cards, List.of(expected), List.of(), view);
+        return MapLayout.of(
+                mode,
+                cards,
+                List.of(expected),
+                List.of(),
+                view,
+                card -> Math.floorMod(card.member().hashCode(), 7));
     }
 
     private static Rectangle2D box(Point2D one, Point2D other) {

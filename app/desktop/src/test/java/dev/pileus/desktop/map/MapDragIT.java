@@ -34,6 +34,8 @@ class MapDragIT {
                 window.photograph("map-drag-tray-" + (int) size.getX());
 
                 assertThat(window.bounds("#card-node4")).isEqualTo(before);
+                assertThat(window.texts(".drag-picture")).containsExactly("node3");
+                assertThat(window.bounds(".drag-picture").getHeight()).isLessThan(36);
                 assertThat(window.bounds(".drag-picture").getMaxY())
                         .isLessThanOrEqualTo(window.bounds("#maintenance-tray").getMinY());
                 assertThat(

@@ -198,7 +198,7 @@ class MapLayoutTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6})
-    void fewMembersFillTheMapAndKeepTheirDetailBesideTheInspector(int members) {
+    void fewMembersListTheirInstancesAndKeepTheirDetailBesideTheInspector(int members) {
         for (int domains : new int[] {1, 3}) {
             var cards =
                     IntStream.range(0, members)
@@ -219,18 +219,31 @@ class MapLayoutTest {
                             List.of(),
                             new Viewport(515, 370, wide.columns()));
 
-            var card = wide.places().getFirst().bounds();
-            assertThat(
-                            members
-                                    * card.getWidth()
-                                    * card.getHeight()
-                                    / (wide.width() * wide.height()))
-                    .isGreaterThan(domains == 1 ? 0.6 : 0.45);
-            assertThat(Camera.fit(wide, 1196, 570).zoom()).isGreaterThan(1);
+            assertThat(wide.isListing()).isTrue();
+            assertThat(Camera.fit(wide, 1196, 570).zoom()).isGreaterThan(0.99);
             assertThat(Camera.fit(narrow, 515, 370).zoom())
-                    .extracting(MemberCard.Detail::at)
-                    .isEqualTo(MemberCard.Detail.FULL);
+                    .extracting(Detail::at)
+                    .isEqualTo(Detail.FULL);
         }
+    }
+
+    @Test
+    void aLargeClusterKeepsItsDotsAndCountsNoInstances() {
+        var cards = IntStream.range(0, 100).mapToObj(i -> spare("n" + i, "a")).toList();
+        var view = new Viewport(1196, 570, 0);
+
+        var layout =
+                MapLayout.of(
+                        LaneMode.FAILURE_DOMAINS,
+                        cards,
+                        List.of(),
+                        List.of(),
+                        view,
+                        _ -> {
+                            throw new AssertionError("counted");
+                        });
+
+        assertThat(layout.isListing()).isFalse();
     }
 
     @Test

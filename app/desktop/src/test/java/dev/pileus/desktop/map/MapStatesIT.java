@@ -68,6 +68,19 @@ class MapStatesIT {
     }
 
     @Test
+    void theTraySaysThatAnEvacuatedVoterIsNeededForQuorum() {
+        try (var window = new MapWindow()) {
+            window.show(SampleCluster.evacuated("node3"));
+            assertThat(window.texts(".tray-card .needed")).isEmpty();
+
+            window.show(reachable(SampleCluster.evacuated("node3"), "node5", SILENT));
+            window.photograph("map-tray-needed");
+
+            assertThat(window.texts(".tray-card .needed")).containsExactly("needed for quorum");
+        }
+    }
+
+    @Test
     void aMemberThatHasJustGoneSilentIsNotGreen() {
         try (var window = new MapWindow()) {
             var failing = Reachability.failing(SampleCluster.SILENT_SINCE);
@@ -104,7 +117,7 @@ class MapStatesIT {
 
             assertThat(window.texts("#card-node1 .instance-name")).hasSize(9).contains("web-09");
             assertThat(window.texts(".load-bar.tone-danger .load-label"))
-                    .containsExactly("CPU ×10");
+                    .containsExactly("CPU 1,000%");
             assertThat(window.bounds("#byDomain").getCenterY())
                     .isCloseTo(window.bounds(".view-title").getCenterY(), within(1.0));
         }

@@ -1,0 +1,238 @@
+package dev.pileus.desktop.map;
+
+import dev.pileus.api.Instance;
+import dev.pileus.desktop.cluster.InstanceAddresses;
+import dev.pileus.model.internal.forecast.start.MemoryEstimate;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.status.States;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Messages;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the figures and rows of the cards that list their instances, for one state of the
+/// cluster. Computes nothing until a card asks.
+final class CardFacts {
+    /// The most points of the processor's curve; the latest are drawn.
+    private static final int POINTS = 60;
+
+    private final ClusterImage image;
+    private final DrawnMoves moves;
+    private final CardTexts texts;
+    private final Messages messages;
+    private final Map<Asked, Sheet> sheets = new HashMap<>();
+    private @Nullable Derived derived;
+
+    /// What a card shows below its heading.
+    ///
+    /// @param footnote the line after the rows; empty for none
+    record Sheet(Gauge.Reading processor, Gauge.Reading memory, List<Row> rows, String footnote) {}
+
+    /// An instance's row.
+    ///
+    /// @param broken whether the instance breaks its rule
+    /// @param note the address, or the state or move that replaces it
+    record Row(
+            InstanceDot dot,
+            Role role,
+            boolean ringed,
+            String rule,
+            boolean broken,
+            String note,
+            String memory) {}
+
+    /// The part of a row in the proposed moves.
+    enum Role {
+        STAYS,
+        LEAVES,
+        ARRIVES
+    }
+
+    private record Asked(String member, int most, @Nullable InstanceKey marked) {}
+
+    private record Derived(ApartRules rules, Set<InstanceKey> breaking, MemoryEstimate memory) {}
+
+    CardFacts(ClusterImage image, DrawnMoves moves, CardTexts texts) {
+        this.image = image;
+        this.moves = moves;
+        this.texts = texts;
+        messages = texts.messages();
+    }
+
+    /// Returns the facts of a past map, of which only names and states are recorded.
+    static CardFacts none(CardTexts texts) {
+        return new CardFacts(ClusterImage.nothing(), DrawnMoves.NONE, texts);
+    }
+
+    DrawnMoves moves() {
+        return moves;
+    }
+
+    /// Returns a card's figures and rows. A list that is cut keeps the rows that matter most.
+    ///
+    /// @param most the number of lines, including the one that counts the others
+    /// @param marked the selected instance, if any
+    /// @param differing the instances that move, or differ from the present
+    Sheet sheet(
+            CardContent card, int most, @Nullable InstanceKey marked, Set<InstanceKey> differing) {
+        return sheets.computeIfAbsent(
+                new Asked(card.member(), most, marked),
+                _ -> {
+                    var all = new ArrayList<>(card.dots());
+                    moves.to(card.member()).stream()
+                            .flatMap(move -> image.instance(move.instance()).stream())
+                            .forEach(one -> all.add(InstanceDot.of(one, true)));
+                    var kept =
+                            all.stream()
+                                    .sorted(
+                                            Comparator.comparingInt(
+                                                    dot -> rank(dot, marked, differing)))
+                                    .limit(all.size() > most ? most - 1 : most)
+                                    .collect(Collectors.toSet());
+                    var ringed = moves.isEmpty() ? differing : Set.<InstanceKey>of();
+                    var rows =
+                            all.stream()
+                                    .filter(kept::contains)
+                                    .map(dot ->
+                                            row(
+                                                    card,
+                                                    dot,
+                                                    dot.key().equals(marked)
+                                                            || ringed.contains(dot.key())))
+                                    .toList();
+                    return new Sheet(
+                            processor(card), memory(card), rows, footnote(all.size(), rows.size()));
+                });
+    }
+
+    private int rank(InstanceDot dot, @Nullable InstanceKey marked, Set<InstanceKey> differing) {
+        if (dot.key().equals(marked)) {
+            return 0;
+        }
+        if (differing.contains(dot.key())) {
+            return 1;
+        }
+        return dot.tone() == InstanceDot.Tone.FAULTY || derived().breaking().contains(dot.key())
+                ? 2
+                : 3;
+    }
+
+    private String footnote(int instances, int rows) {
+        if (instances > rows) {
+            return messages.text("map.row.more", instances - rows);
+        }
+        boolean known = image.isRead() && image.isCurrent(UnreadPart.Part.INSTANCES);
+        return instances == 0 && known ? messages.text("map.row.none") : "";
+    }
+
+    private Row row(CardContent card, InstanceDot dot, boolean ringed) {
+        var instance = image.instance(dot.key());
+        var rule =
+                instance.stream()
+                        .flatMap(one -> derived().rules().rules(one).stream())
+                        .map(ApartRules.Rule::name)
+                        .collect(Collectors.joining(", "));
+        var role = Role.STAYS;
+        var note = instance.map(one -> note(one, dot)).orElse("");
+        var move = moves.of(dot.key());
+        if (move.isPresent() && move.get().to().equals(card.member())) {
+            role = Role.ARRIVES;
+            note = messages.text("map.row.from", move.get().from());
+        } else if (move.isPresent()) {
+            role = Role.LEAVES;
+            note = messages.text("map.row.to", move.get().to());
+        }
+        return new Row(
+                dot,
+                role,
+                ringed && role != Role.ARRIVES,
+                rule.isEmpty() ? "" : messages.text("map.row.apart", rule),
+                role != Role.ARRIVES && derived().breaking().contains(dot.key()),
+                note,
+                instance.filter(_ -> dot.isUp()).map(this::memory).orElse(""));
+    }
+
+    private String note(Instance instance, InstanceDot dot) {
+        if (dot.tone() != InstanceDot.Tone.RUNNING) {
+            return dot.tone() == InstanceDot.Tone.UNKNOWN
+                    ? messages.text("status.instance.unknown")
+                    : messages.text(States.name(instance, false));
+        }
+        return Stream.of(InstanceAddresses.ipv4(instance), InstanceAddresses.ipv6(instance))
+                .flatMap(List::stream)
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Returns the forecast's figure, marked where it is a share of the member's memory.
+    private String memory(Instance instance) {
+        long bytes = derived().memory().needed(instance);
+        if (bytes == 0) {
+            return messages.text("map.unknown");
+        }
+        var amount = messages.quantities().bytes(bytes);
+        boolean exact =
+                instance.isVirtualMachine() || MeasuredUsage.of(image, instance).memory() > 0;
+        return exact ? amount : messages.text("map.row.about", amount);
+    }
+
+    private Gauge.Reading processor(CardContent card) {
+        var load = card.load().filter(one -> one.processorShare().isPresent());
+        if (load.isEmpty()) {
+            return Gauge.Reading.unknown(messages);
+        }
+        int processors = load.get().processors();
+        double demand = load.get().load().orElseThrow() / processors;
+        var history = image.member(card.member()).map(MemberImage::loadHistory).orElse(List.of());
+        var curve =
+                history.stream()
+                        .skip(Math.max(0, history.size() - POINTS))
+                        .map(MemberImage.LoadSample::load)
+                        .toList();
+        return new Gauge.Reading(
+                messages.text("map.processor.of", messages.quantities().share(demand), processors),
+                demand,
+                demand,
+                curve.size() < 2 ? List.of(demand, demand) : curve);
+    }
+
+    private Gauge.Reading memory(CardContent card) {
+        var load = card.load().filter(one -> one.memoryTotal() > 0);
+        if (load.isEmpty()) {
+            return Gauge.Reading.unknown(messages);
+        }
+        long total = load.get().memoryTotal();
+        long used = load.get().memoryUsed();
+        long after = Math.max(0, used + moves.gain(card.member()));
+        return new Gauge.Reading(
+                after == used ? texts.memory(total, used) : texts.memory(total, used, after),
+                (double) used / total,
+                (double) after / total,
+                List.of());
+    }
+
+    private Derived derived() {
+        if (derived == null) {
+            var rules = ApartRules.of(image);
+            var breaking =
+                    rules.breaks().stream()
+                            .flatMap(one -> one.instances().stream())
+                            .collect(Collectors.toSet());
+            derived =
+                    new Derived(
+                            rules, breaking, new MemoryEstimate(image, image.instancesByMember()));
+        }
+        return derived;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.pileus.desktop.map;
+
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The proposed moves, as the cards of the map look them up.
+final class DrawnMoves {
+    static final DrawnMoves NONE = new DrawnMoves(List.of());
+
+    private final Map<InstanceKey, Move> moves = new LinkedHashMap<>();
+    private final PastMap.Marks marks;
+
+    record Move(InstanceKey instance, String from, String to, long bytes) {}
+
+    DrawnMoves(List<Move> proposed) {
+        proposed.forEach(move -> moves.put(move.instance(), move));
+        var tags = new HashMap<String, Phrase>();
+        proposed.stream()
+                .flatMap(move -> Stream.of(move.from(), move.to()))
+                .distinct()
+                .forEach(member ->
+                        tags.put(
+                                member,
+                                PastMap.Marks.counts(from(member).size(), to(member).size())));
+        marks = new PastMap.Marks(tags, moves.keySet());
+    }
+
+    boolean isEmpty() {
+        return moves.isEmpty();
+    }
+
+    Optional<Move> of(InstanceKey instance) {
+        return Optional.ofNullable(moves.get(instance));
+    }
+
+    List<Move> to(String member) {
+        return moves.values().stream().filter(move -> move.to().equals(member)).toList();
+    }
+
+    private List<Move> from(String member) {
+        return moves.values().stream().filter(move -> move.from().equals(member)).toList();
+    }
+
+    /// Returns the bytes by which the memory in use on a member would grow; negative if it shrinks.
+    long gain(String member) {
+        return to(member).stream().mapToLong(Move::bytes).sum()
+                - from(member).stream().mapToLong(Move::bytes).sum();
+    }
+
+    /// Returns the counts and rings that stand for the moves on cards without rows.
+    PastMap.Marks marks() {
+        return marks;
+    }
+}

@@ -1,0 +1,173 @@
+package dev.pileus.desktop.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SceneRobot;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Reachability;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import javafx.event.Event;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/// Cards that have the room to list their instances.
+@ExtendWith(Desktop.class)
+class MapRowsIT {
+    private final SceneRobot robot = new SceneRobot();
+    private final MapWindow window = new MapWindow(Language.ENGLISH, Theme.LIGHT, 1244, 720);
+
+    @AfterEach
+    void close() {
+        window.close();
+    }
+
+    @Test
+    void aCardIsAsTallAsItsRowsAndGivesFigures() {
+        window.show(PlacementSamples.of(3));
+
+        window.photograph("map-rows");
+        assertThat(window.texts("#card-node1 .gauge-figure"))
+                .containsExactlyInAnyOrder("62% of 16", "54 of 64 GiB");
+        assertThat(window.texts("#map-summary"))
+                .containsExactly("3 members · 10 instances · 92 of 192 GiB");
+        assertThat(window.texts(".chip:broken")).containsExactly("apart: db", "apart: db");
+        assertThat(
+                        FxThread.ask(() ->
+                                window.scene()
+                                        .lookup("#card-node1 .instance-row")
+                                        .getAccessibleText()))
+                .startsWith("db-1")
+                .endsWith("apart: db, not kept apart · 10.20.0.11 · 16 GiB");
+        assertThat(
+                        window.bounds("#card-node1").getHeight()
+                                - window.bounds("#card-node3").getHeight())
+                .isCloseTo(3 * 32, within(0.5));
+    }
+
+    @Test
+    void whatIsUnknownSaysSo() {
+        var image =
+                MapSamples.mapped(
+                        PlacementSamples.of(3),
+                        one ->
+                                new MemberImage(
+                                        one.member(),
+                                        Optional.empty(),
+                                        List.of(),
+                                        Optional.empty()));
+        var silent = Reachability.silent(Reachability.Probe.REQUEST, Optional.empty());
+        window.show(MapSamples.reachable(image, "node3", silent));
+        window.photograph("map-rows-unknown");
+
+        assertThat(window.texts("#card-node1 .gauge-figure")).containsExactly("unknown", "unknown");
+        assertThat(window.texts("#card-node3 .gauge-figure")).isEmpty();
+        assertThat(window.texts("#card-node3 .instance-row .row-note")).containsOnly("Unknown");
+        assertThat(window.texts("#card-node1 .needed")).containsExactly("needed for quorum");
+        assertThat(window.texts("#map-summary")).containsExactly("3 members · 10 instances");
+    }
+
+    @Test
+    void aLongListKeepsWhatBreaksARuleAndCountsTheRest() {
+        var many = IntStream.range(10, 40).mapToObj(i -> "1 a" + i + " 1").toArray(String[]::new);
+        window.show(PlacementSamples.of(3, many));
+
+        var names = window.texts("#card-node1 .row-name");
+        assertThat(names).contains("db-1", "db-2").doesNotContain("web-1");
+        assertThat(window.texts("#card-node1 .row-more"))
+                .containsExactly(35 - names.size() + " more");
+        assertThat(window.bounds(".map-stage").contains(window.bounds("#card-node1"))).isTrue();
+    }
+
+    @Test
+    void aRowIsSelectedDraggedAndHasItsMenu() {
+        var restart =
+                Action.of(
+                        "instance.restart",
+                        Phrase.verbatim("Restart it"),
+                        MaterialDesignP.PLUS,
+                        Entity.Instance.class::isInstance,
+                        one -> window.actions.asked().add("restart " + one.name()));
+        Desktop.act(() -> window.menu.add(restart, window.lifetime));
+        window.show(PlacementSamples.of(3));
+        var row = window.middleOf("#card-node2 .instance-row");
+
+        robot.moveTo(row).press(MouseButton.PRIMARY).moveTo(row.add(12, 12));
+        robot.moveTo(window.onCard("node3", 60, 20));
+        Desktop.settle();
+        assertThat(window.texts("#card-node3 .card-tag")).containsExactly("+1");
+        robot.release(MouseButton.PRIMARY);
+        robot.rightClickOn(row);
+        robot.clickOn("Restart it");
+        Desktop.settle();
+
+        assertThat(window.asked())
+                .containsExactly(
+                        "drop build on OtherMember[name=node3]",
+                        "select default/build",
+                        "restart build");
+        assertThat(window.texts(".instance-ring .row-name")).containsExactly("build");
+    }
+
+    @Test
+    void shiftAndArrowsWalkTheRows() {
+        window.show(PlacementSamples.of(3));
+
+        press(KeyCode.DOWN, false);
+        press(KeyCode.DOWN, true);
+        press(KeyCode.DOWN, true);
+        press(KeyCode.ENTER, false);
+        press(KeyCode.RIGHT, false);
+
+        assertThat(window.asked())
+                .containsExactly(
+                        "select node1",
+                        "select default/db-1",
+                        "select default/db-2",
+                        "inspect default/db-2",
+                        "select node2");
+    }
+
+    @Test
+    void fromFartherAwayTheRowsBecomeDots() {
+        window.show(PlacementSamples.of(3));
+
+        Desktop.act(() -> ((MapStage) window.scene().lookup(".map-stage")).zoom(0.6));
+        window.photograph("map-rows-far");
+
+        assertThat(window.shows(".instance-row")).isFalse();
+        assertThat(window.shows("#card-node3 .load-bar")).isTrue();
+    }
+
+    @Test
+    void aDragThatMissesTheCardsLeavesAFittingMapInPlace() {
+        window.show(PlacementSamples.of(3));
+        var before = window.bounds("#card-node1");
+        var beside = window.onCard("node3", 60, 400);
+
+        robot.moveTo(beside).press(MouseButton.PRIMARY).moveTo(beside.add(-600, -200));
+        robot.release(MouseButton.PRIMARY);
+        Desktop.settle();
+
+        assertThat(window.bounds("#card-node1")).isEqualTo(before);
+    }
+
+    private void press(KeyCode key, boolean shift) {
+        var event = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false);
+        Desktop.act(() -> Event.fireEvent(window.scene().getRoot(), event));
+    }
+}
