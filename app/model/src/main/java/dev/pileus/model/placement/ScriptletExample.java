@@ -8,19 +8,29 @@ import java.util.stream.Stream;
 
 /// An example placement scriptlet that users can take as a template.
 public enum ScriptletExample {
-    /// Keeps instances with the same `user.service` on different members.
+    /// Keeps instances with the same `user.pileus.apart` on different members, then in different
+    /// failure domains. Never fails, since that would abort an evacuation.
     APART(
             """
+            KEY = "user.pileus.apart"
+
             def instance_placement(request, candidate_members):
-                service = request.config.get("user.service")
-                if not service or not candidate_members:
+                rule = request.config.get(KEY)
+                if not rule or not candidate_members:
                     return
 
-                def siblings(member):
-                    there = get_instances(request.project, member.server_name)
-                    return len([i for i in there if i.expanded_config.get("user.service") == service])
+                on_member = {}
+                in_domain = {}
+                for member in candidate_members:
+                    there = get_instances(project = request.project, location = member.server_name)
+                    replicas = len([i for i in there if i.expanded_config.get(KEY) == rule])
+                    on_member[member.server_name] = replicas
+                    in_domain[member.failure_domain] = in_domain.get(member.failure_domain, 0) + replicas
 
-                set_target(min(candidate_members, key = siblings).server_name)
+                def cost(member):
+                    return (on_member[member.server_name], in_domain[member.failure_domain])
+
+                set_target(min(candidate_members, key = cost).server_name)
             """),
 
     /// Places an instance in the failure domain with the fewest instances of its project.

@@ -105,7 +105,7 @@ class ScriptletForecastIT {
             // every example is accepted, and survives a placement
             for (var example : ScriptletExample.values()) {
                 cluster.client("config", "set", ScriptletSetup.KEY + "=" + example.source());
-                cluster.client("init", "--empty", "probe", "-c", "user.service=web");
+                cluster.client("init", "--empty", "probe", "-c", "user.pileus.apart=web");
                 cluster.client("delete", "probe");
             }
 

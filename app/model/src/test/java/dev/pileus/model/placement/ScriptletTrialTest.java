@@ -76,10 +76,10 @@ class ScriptletTrialTest {
                         .member("m3", "failure_domain", "full")
                         .add(
                                 Guest.running("a")
-                                        .with("user.service", "s")
+                                        .with("user.pileus.apart", "s")
                                         .with("user.members", "m9, m3"))
-                        .add(Guest.running("b").with("user.service", "s"))
-                        .add(Guest.running("c").with("user.service", "s"))
+                        .add(Guest.running("b").with("user.pileus.apart", "s"))
+                        .add(Guest.running("c").with("user.pileus.apart", "s"))
                         .running("m3", "x", "y", "z");
         var trial = ScriptletTrial.run(image(scene, ""), example.source(), EVACUATION);
 
@@ -94,7 +94,7 @@ class ScriptletTrialTest {
         var scene =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2")
                         .scheduler("m2", "manual")
-                        .add(Guest.running("a").with("user.service", "s"));
+                        .add(Guest.running("a").with("user.pileus.apart", "s"));
 
         var plan = save(image(scene, ""), example.source());
 
