@@ -132,6 +132,9 @@ final class HealthView {
             // The released pages of a remedy lack this view.
             case Remedy.Step.Open _ when finding.code().name().equals("BACKUPS") ->
                     shell.views().show(View.Place.BACKUPS);
+            case Remedy.Step.Open(var page)
+                    when page == Remedy.Page.MAP && finding.code().name().equals("APART") ->
+                    shell.actions().run("cluster.balance");
             case Remedy.Step.Propose(var request) -> commands.propose(request);
             case Remedy.Step.Show(var entity) -> EntitySource.show(entity, shell);
             case Remedy.Step.Open(var page) -> shell.views().show(place(page));

@@ -7,6 +7,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.images.internal.ImageCatalogs;
 import dev.pileus.desktop.iso.internal.IsoInputs;
+import dev.pileus.desktop.placement.ApartActions;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
@@ -113,6 +114,7 @@ public final class InstanceActions {
                                 this::delete)
                         .on("Delete")
                         .dangerous());
+        new ApartActions(context).offer();
     }
 
     private Action one(String id, String word, Ikon icon, Consumer<InstanceKey> run) {

@@ -50,7 +50,8 @@ final class CheckRegistry {
                     new Entry(new CheckId("BACKUPS", CheckCode.BACKUP_PINS), new BackupsCheck()),
                     new Entry(
                             new CheckId("LEFT_PAUSED", CheckCode.AUTOSTART_FAILED),
-                            new LeftPausedCheck()));
+                            new LeftPausedCheck()),
+                    new Entry(new CheckId("APART", CheckCode.WOULD_STOP), new ApartCheck()));
 
     record Entry(CheckId id, HealthCheck check) {}
 

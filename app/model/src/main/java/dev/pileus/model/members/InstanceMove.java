@@ -6,6 +6,7 @@ import dev.pileus.api.InstanceState;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Moves instances to another member: by live migration where possible, otherwise stopped for the
@@ -181,6 +183,12 @@ public record InstanceMove(
         var all = new ArrayList<>(ScriptedMoves.cautions(image, moves));
         if (hindrances.isEmpty()) {
             all.addAll(MoveStarts.cautions(image, moves));
+            var places =
+                    moves.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            Move::instance, Move::target, (first, _) -> first));
+            all.addAll(ApartBreaks.ofMoves(image, places));
         }
         if (undone.isEmpty()) {
             all.addAll(TiedMoves.cautions(image, moves));

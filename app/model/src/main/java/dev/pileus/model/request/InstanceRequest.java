@@ -7,6 +7,7 @@ import dev.pileus.model.instances.InstanceDeletion;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.internal.apart.ApartLaunch;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -19,7 +20,8 @@ import java.util.List;
 public sealed interface InstanceRequest extends ChangeRequest {
     /// Creates an instance from an image or as a copy.
     ///
-    /// @param target a member, or `@GROUP`; empty for automatic placement
+    /// @param target a member, or `@GROUP`; empty for automatic placement, which keeps the rule of
+    ///   `user.pileus.apart` where the plan may choose the member
     record Create(String project, NewInstance instance, String target, boolean starts)
             implements InstanceRequest {
         @Override
@@ -29,7 +31,8 @@ public sealed interface InstanceRequest extends ChangeRequest {
 
         @Override
         public InstanceCreation draft(ClusterImage image, PlanningContext context) {
-            return new InstanceCreation(project, instance, target, starts, context.commands(image));
+            var member = new ApartLaunch(image, project, instance).target(target);
+            return new InstanceCreation(project, instance, member, starts, context.commands(image));
         }
     }
 

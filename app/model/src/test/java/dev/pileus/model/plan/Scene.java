@@ -243,6 +243,11 @@ public final class Scene {
         return this;
     }
 
+    public Scene profile(Profile profile) {
+        profiles.add(profile);
+        return this;
+    }
+
     public Scene pool(String name, String driver) {
         return pool(name, driver, Map.of());
     }

@@ -3,12 +3,14 @@ package dev.pileus.model.planfile;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
+import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
@@ -58,6 +60,7 @@ final class RequestSamples {
     static List<Sample> all(Path folder) throws IOException {
         var all = new ArrayList<>(released(folder));
         all.add(certificate());
+        all.add(apart());
         all.addAll(DataSamples.transfers(folder));
         all.addAll(DataSamples.backups(folder));
         return all;
@@ -89,6 +92,12 @@ final class RequestSamples {
             }
         }
         return samples;
+    }
+
+    private static Sample apart() {
+        var image = SamplePlans.image(SamplePlans.scene().running("m1", "replica"));
+        var request = new ApartRequest(List.of(new InstanceKey("default", "replica")), "db");
+        return new Sample("apart", request, PlanFacts.of(image, ""), Set.of(), true);
     }
 
     private static Sample certificate() {

@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.internal.apart.CautionedCreation;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.members.AbsentMembers;
 import dev.pileus.model.internal.members.HostServicePlan;
@@ -9,6 +11,7 @@ import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
@@ -31,6 +34,9 @@ final class Drafts {
             case DefinitionChange.Define _ -> AbsentMembers.creation(draft, image);
             case DefinitionChange.Delete(var entities) ->
                     AbsentMembers.deletion(draft, entities, image);
+            case InstanceRequest.Create _
+                    when isReviewed && draft instanceof InstanceCreation creation ->
+                    CautionedCreation.of(creation, image);
             case ConfigChange change when isReviewed && draft.obstacles().isEmpty() ->
                     shared(change, image).map(PlannedChange.class::cast).orElse(draft);
             default -> draft;

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.wiring;
 
+import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.internal.backup.proof.BackupProof;
@@ -29,6 +30,7 @@ public final class RequestKinds {
                     PutBackRequest.class,
                     TransferRequest.class,
                     VolumeTransferRequest.class,
+                    ApartRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
 

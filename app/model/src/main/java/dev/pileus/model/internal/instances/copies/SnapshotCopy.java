@@ -7,6 +7,7 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.internal.apart.ApartLaunch;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
@@ -57,6 +58,7 @@ public record SnapshotCopy(
             draft.warnOfAny(
                     DeviceFilters.names(devices, DeviceFilters::isExclusive),
                     "copies.snapshot.exclusive");
+            ApartLaunch.ofCopy(cluster, found, name).cautions(target).forEach(draft::add);
             draft.onSnapshot(found, copy.title(), this, command.line());
             if (starts) {
                 draft.start(copy);
