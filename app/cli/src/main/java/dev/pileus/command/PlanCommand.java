@@ -1,6 +1,9 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Project;
+import dev.pileus.model.internal.balance.BalanceLimits;
+import dev.pileus.model.internal.balance.Balancer;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.request.ChangeRequest;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -31,7 +35,8 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.Evacuate.class,
             PlanCommand.Restore.class,
             PlanCommand.Remove.class,
-            PlanCommand.Move.class
+            PlanCommand.Move.class,
+            PlanCommand.Balance.class
         })
 final class PlanCommand {
     @Option(
@@ -130,6 +135,56 @@ final class PlanCommand {
                 }
             }
             return new InstanceRequest.Move(keys, known(member, image));
+        }
+    }
+
+    @Command(
+            name = "balance",
+            description =
+                    "Plans the moves that keep replicas apart, leave room for an evacuation and"
+                            + " even out memory.")
+    static final class Balance extends ConsoleCommand {
+        @Mixin private final ConnectOptions connect = new ConnectOptions();
+        @Mixin private final PlanOutput output = new PlanOutput();
+
+        @Option(
+                names = "--max-moves",
+                paramLabel = "N",
+                converter = MoveCount.class,
+                description = "move at most this many instances")
+        int maxMoves = BalanceLimits.DEFAULT.maxMoves();
+
+        @Option(names = "--live-only", description = "restart no instance")
+        boolean liveOnly;
+
+        @Override
+        protected int run(Invocation invocation) throws InterruptedException {
+            try (var cluster = connect.openToRead(invocation)) {
+                var image = ClusterReading.fresh(cluster, invocation);
+                var proposal = Balancer.propose(image, new BalanceLimits(maxMoves, liveOnly));
+                var summary =
+                        new Phrase.Joined(" ", List.of(proposal.headline(), proposal.detail()));
+                if (proposal.moves().isEmpty()) {
+                    throw new CommandFailure(summary, ApplyCommand.REFUSED);
+                }
+                if (!output.isPiped()) {
+                    invocation.println(summary);
+                    invocation.println("");
+                }
+                var facts = Contexts.local(cluster.sources(invocation), image);
+                return output.save(proposal.request(), facts, cluster, invocation);
+            }
+        }
+    }
+
+    static final class MoveCount implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String typed) {
+            if (!typed.matches("[1-9][0-9]{0,8}")) {
+                throw new TypeConversionException(
+                        "'" + typed + "' is not a number from 1 to 999999999");
+            }
+            return Integer.valueOf(typed);
         }
     }
 

@@ -27,12 +27,17 @@ final class PlanOutput {
         return output != null;
     }
 
+    /// Returns whether the plan file goes to the standard output, where nothing else may.
+    boolean isPiped() {
+        return output != null && output.toString().equals("-");
+    }
+
     /// Prints a request's plan, and saves it if the option is given. Returns the exit status.
     int save(
             PlanRequest request, PlanFacts facts, ConnectedCluster cluster, Invocation invocation) {
         var image = facts.image();
         var plan = Planner.plan(request, facts);
-        boolean piped = output != null && output.toString().equals("-");
+        boolean piped = isPiped();
         if (!piped) {
             PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
         }

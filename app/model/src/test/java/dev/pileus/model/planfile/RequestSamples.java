@@ -4,6 +4,7 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
+import dev.pileus.model.internal.balance.moves.BalanceRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.wiring.Contexts;
@@ -60,6 +61,7 @@ final class RequestSamples {
     static List<Sample> all(Path folder) throws IOException {
         var all = new ArrayList<>(released(folder));
         all.add(certificate());
+        all.add(balance());
         all.add(apart());
         all.addAll(DataSamples.transfers(folder));
         all.addAll(DataSamples.backups(folder));
@@ -98,6 +100,18 @@ final class RequestSamples {
         var image = SamplePlans.image(SamplePlans.scene().running("m1", "replica"));
         var request = new ApartRequest(List.of(new InstanceKey("default", "replica")), "db");
         return new Sample("apart", request, PlanFacts.of(image, ""), Set.of(), true);
+    }
+
+    private static Sample balance() {
+        var image = SamplePlans.image(SamplePlans.scene().uses("m2", 8, 0).uses("m3", 0, 0));
+        var web = new InstanceKey("default", "web");
+        var move = new BalanceRequest.Move(web, "m2", "m3", false, BalanceRequest.Reason.MEMORY);
+        return new Sample(
+                "balance",
+                new BalanceRequest(List.of(move)),
+                PlanFacts.of(image, ""),
+                Set.of("m2", "m3"),
+                true);
     }
 
     private static Sample certificate() {

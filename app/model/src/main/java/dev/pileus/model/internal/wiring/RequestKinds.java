@@ -6,6 +6,7 @@ import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.putback.PutBackRequest;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
+import dev.pileus.model.internal.balance.moves.BalanceRequest;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
@@ -31,6 +32,7 @@ public final class RequestKinds {
                     TransferRequest.class,
                     VolumeTransferRequest.class,
                     ApartRequest.class,
+                    BalanceRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
 

@@ -21,6 +21,9 @@ import tools.jackson.core.JacksonException;
 ///
 /// @param targets the members on which the cause applies
 public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> targets) {
+    /// The text key of the risk that instances on one bridge no longer reach each other.
+    public static final String NEIGHBOURS = "plan.outage.neighbours";
+
     private static final String PREFIX = "Start at risk: ";
     private static final String UNREAD_STATUS = "plan.start.statusUnread";
     private static final int NAMED = 6;

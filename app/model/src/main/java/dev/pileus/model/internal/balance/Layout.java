@@ -1,0 +1,255 @@
+package dev.pileus.model.internal.balance;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.balance.moves.Mobility;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+
+/// The members and instances of a cluster as numbers that a move updates in constant time.
+final class Layout {
+    /// What a replica on the same member adds to [Item#crowding]; one in the same domain adds 1.
+    static final long SAME_MEMBER = 1 << 24;
+
+    /// The usable members, in the order of the image.
+    final List<Host> hosts = new ArrayList<>();
+
+    final List<List<Item>> rules = new ArrayList<>();
+    final boolean hasDomains;
+
+    private final List<Host> byShare;
+    private final List<Host> byFree;
+
+    /// A member.
+    static final class Host {
+        final int index;
+        final String name;
+        final String domain;
+        final long total;
+        final Set<Item> items = new TreeSet<>(Comparator.comparingInt(item -> item.index));
+        long used;
+
+        private Host(int index, MemberImage member) {
+            this.index = index;
+            name = member.name();
+            domain = member.member().failureDomain();
+            total = member.load().map(MemberLoad::memoryTotal).orElse(0L);
+            used = member.load().map(MemberLoad::memoryUsed).orElse(0L);
+        }
+
+        double share() {
+            return (double) used / total;
+        }
+
+        long free() {
+            return Math.max(0, total - used);
+        }
+    }
+
+    /// An instance.
+    static final class Item {
+        final int index;
+        final Instance instance;
+        final Host home;
+        final BitSet targets;
+        final long bytes;
+        final long needed;
+        final boolean pinned;
+        final boolean restarts;
+        final boolean evacuated;
+
+        /// For each of its rules, the number of replicas by host and by the name of the domain.
+        private final List<Map<Object, Integer>> counts = new ArrayList<>();
+
+        Host at;
+
+        private Item(int index, Instance instance, Host home, BitSet targets, Mobility mobility) {
+            this.index = index;
+            this.instance = instance;
+            this.home = home;
+            this.targets = targets;
+            at = home;
+            bytes = mobility.bytes(instance);
+            needed = mobility.needed(instance);
+            pinned = mobility.isPinned(instance);
+            restarts = mobility.restarts(instance);
+            evacuated = instance.isUp() && mobility.isEvacuated(instance);
+        }
+
+        /// Returns the weight of the other replicas that the instance meets on a host.
+        long crowding(Host host) {
+            long sum = 0;
+            for (var rule : counts) {
+                sum += (rule.getOrDefault(host, 0) - (host == at ? 1 : 0)) * SAME_MEMBER;
+                sum += rule.getOrDefault(host.domain, 0) - (host.domain.equals(at.domain) ? 1 : 0);
+            }
+            return sum;
+        }
+
+        /// Returns by how much a move spreads the replicas; negative if it gathers them.
+        long spreads(Host to) {
+            return crowding(at) - crowding(to);
+        }
+
+        /// Returns by how much a move lowers the sum of used² / total, which is least when all
+        /// members use the same share of their memory.
+        double evens(Host to) {
+            return 2.0 * bytes * (at.share() - to.share()) - bytes * shift(to);
+        }
+
+        /// Returns by how much a move changes the difference between the two members' shares.
+        double shift(Host to) {
+            return (double) bytes / at.total + (double) bytes / to.total;
+        }
+
+        boolean fits(Host to) {
+            return needed <= to.free();
+        }
+
+        void place(Host to) {
+            count(-1);
+            at.items.remove(this);
+            at.used -= bytes;
+            at = to;
+            at.used += bytes;
+            at.items.add(this);
+            count(1);
+        }
+
+        private void count(int change) {
+            for (var rule : counts) {
+                rule.merge(at, change, Integer::sum);
+                rule.merge(at.domain, change, Integer::sum);
+            }
+        }
+    }
+
+    Layout(ClusterImage image, Mobility mobility) {
+        var all = new HashMap<String, Host>();
+        for (var member : image.members()) {
+            var host = new Host(all.size(), member);
+            all.put(host.name, host);
+            if (mobility.isUsable(host.name)) {
+                hosts.add(host);
+            }
+        }
+        var apart = ApartRules.of(image);
+        var targets = new IdentityHashMap<Set<String>, BitSet>();
+        var counts = new HashMap<ApartRules.Rule, Map<Object, Integer>>();
+        var replicas = new LinkedHashMap<ApartRules.Rule, List<Item>>();
+        int index = 0;
+        for (var instance : image.instances()) {
+            var home = all.get(instance.location());
+            if (home != null) {
+                var eligible = targets.computeIfAbsent(mobility.targets(instance), this::indexes);
+                var item = new Item(index++, instance, home, eligible, mobility);
+                for (var rule : apart.rules(instance)) {
+                    item.counts.add(counts.computeIfAbsent(rule, _ -> new HashMap<>()));
+                    replicas.computeIfAbsent(rule, _ -> new ArrayList<>()).add(item);
+                }
+                item.count(1);
+                home.items.add(item);
+            }
+        }
+        rules.addAll(replicas.values());
+        hasDomains = image.failureDomains().size() > 1;
+        byShare = new ArrayList<>(hosts);
+        byFree = new ArrayList<>(hosts);
+    }
+
+    private BitSet indexes(Set<String> members) {
+        var set = new BitSet();
+        hosts.stream().filter(one -> members.contains(one.name)).forEach(one -> set.set(one.index));
+        return set;
+    }
+
+    /// Returns the usable members by rising share. The list is sorted in place, in linear time
+    /// after a move.
+    List<Host> emptiest() {
+        byShare.sort(Comparator.comparingDouble(Host::share).thenComparingInt(one -> one.index));
+        return byShare;
+    }
+
+    /// Returns the usable members by falling free memory, likewise.
+    List<Host> roomiest() {
+        byFree.sort(
+                Comparator.<Host>comparingLong(one -> -one.free()).thenComparing(one -> one.name));
+        return byFree;
+    }
+
+    /// Returns the members whose instances the others have no room for.
+    List<Host> lacking() {
+        var roomiest = roomiest();
+        return hosts.stream()
+                .filter(one -> !surelyFits(one, roomiest) && lack(one, roomiest) > 0)
+                .toList();
+    }
+
+    /// Returns whether each instance could have a member to itself, which spares the packing.
+    private static boolean surelyFits(Host leaving, List<Host> roomiest) {
+        long largest = 0;
+        var kinds = new ArrayList<BitSet>();
+        for (var item : leaving.items) {
+            largest = Math.max(largest, item.needed);
+            if (!kinds.contains(item.targets)) {
+                kinds.add(item.targets);
+            }
+        }
+        int wanted = leaving.items.size();
+        for (var host : roomiest) {
+            if (wanted == 0 || host.free() < largest) {
+                break;
+            }
+            wanted -=
+                    host != leaving && kinds.stream().allMatch(one -> one.get(host.index)) ? 1 : 0;
+        }
+        return wanted == 0;
+    }
+
+    /// Returns the bytes that an evacuation finds no room for. Packs as `Headroom` does: instances
+    /// with the same needs together, the largest first, each on the member with the most room.
+    static long lack(Host leaving, List<Host> roomiest) {
+        var demands = new LinkedHashMap<BitSet, List<Long>>();
+        leaving.items.stream()
+                .filter(item -> item.evacuated)
+                .forEach(item ->
+                        demands.computeIfAbsent(item.targets, _ -> new ArrayList<>())
+                                .add(item.needed));
+        var taken = new HashMap<Host, Long>();
+        ToLongFunction<Host> room = host -> host.free() - taken.getOrDefault(host, 0L);
+        long lack = 0;
+        for (var demand : demands.entrySet()) {
+            var candidates = new PriorityQueue<>(Comparator.comparingLong(room).reversed());
+            roomiest.stream()
+                    .filter(host -> host != leaving && demand.getKey().get(host.index))
+                    .limit((long) demand.getValue().size() + taken.size())
+                    .forEach(candidates::add);
+            for (long size :
+                    demand.getValue().stream().sorted(Comparator.reverseOrder()).toList()) {
+                var host = candidates.poll();
+                if (host == null) {
+                    lack += Math.max(1, size);
+                } else {
+                    long given = Math.min(size, room.applyAsLong(host));
+                    taken.merge(host, given, Long::sum);
+                    lack += size - given;
+                    candidates.add(host);
+                }
+            }
+        }
+        return lack;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.pileus.model.internal.balance.moves;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
+import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.internal.forecast.start.MemoryEstimate;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.state.PlacementGroups;
+import dev.pileus.model.plan.EligibleMembers;
+import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// Tells which instances Balance may move, between which members, and with how much memory. Not
+/// thread-safe.
+public final class Mobility {
+    private final ClusterImage image;
+    private final InstancePrediction prediction;
+    private final EligibleMembers eligible;
+    private final MemoryEstimate memory;
+    private final OwnWork work;
+
+    /// The part of the estimates that a member's memory in use can account for, at most 1.
+    private final Map<String, Double> scales = new HashMap<>();
+
+    public Mobility(ClusterImage image) {
+        this.image = image;
+        var residents = image.instancesByMember();
+        prediction = new InstancePrediction(image);
+        eligible = new EligibleMembers(image);
+        memory = new MemoryEstimate(image, residents);
+        work = OwnWork.of(image);
+        residents.forEach((member, all) -> {
+            double needed = all.stream().mapToLong(this::needed).sum();
+            long used =
+                    image.member(member)
+                            .flatMap(MemberImage::load)
+                            .map(MemberLoad::memoryUsed)
+                            .orElse(0L);
+            scales.put(member, needed > used ? used / needed : 1);
+        });
+    }
+
+    /// Returns whether instances may leave and reach a member.
+    public boolean isUsable(String member) {
+        return image.member(member)
+                        .filter(one -> one.answers() && !one.condition().inMaintenance())
+                        .filter(one -> !UpgradeWait.isWaiting(one.member()))
+                        .isPresent()
+                && memory.free(member).isPresent()
+                && work.refusal(member).isEmpty();
+    }
+
+    /// Returns whether an instance has to stay. One on a member that the scheduler would not choose
+    /// for it was put there on purpose.
+    public boolean isPinned(Instance instance) {
+        boolean gathers =
+                PlacementGroups.Name.of(instance)
+                        .filter(name ->
+                                PlacementGroups.rule(image, name)
+                                        .filter(PlacementGroups.Rule::spreads)
+                                        .isEmpty())
+                        .isPresent();
+        return gathers
+                || !(instance.isRunning() || instance.statusCode() == StatusCode.STOPPED)
+                || instance.ephemeral()
+                || !instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty()
+                || !isUsable(instance.location())
+                || !isEvacuated(instance)
+                || prediction.hasLocalDevices(instance)
+                || !targets(instance).contains(instance.location());
+    }
+
+    /// Returns whether an evacuation moves an instance rather than stopping it.
+    public boolean isEvacuated(Instance instance) {
+        return prediction.hindrance(instance).isEmpty();
+    }
+
+    /// Returns the eligible members; the same object for instances with the same needs.
+    public Set<String> targets(Instance instance) {
+        return eligible.of(instance);
+    }
+
+    public boolean restarts(Instance instance) {
+        return instance.isUp()
+                && (!instance.isVirtualMachine()
+                        || !Flags.isOn(instance.setting("migration.stateful"))
+                        || image.capabilities().needsRestartToMigrateLive(instance));
+    }
+
+    /// Returns the bytes that a target must have free.
+    public long needed(Instance instance) {
+        return instance.isUp() ? memory.needed(instance) : 0;
+    }
+
+    /// Returns the bytes that leave with an instance: what it needs, but together with the other
+    /// instances no more than its member has in use.
+    public long bytes(Instance instance) {
+        return (long) (needed(instance) * scales.getOrDefault(instance.location(), 1.0));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.pileus.model.internal.balance.moves;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.state.MeasuredUsage.Sample;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.PlacementGroups;
+import dev.pileus.model.members.InstanceMove;
+import dev.pileus.model.plan.EligibleMembers;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Plans a single move in the state that earlier moves leave. Not thread-safe.
+public final class MoveForecast {
+    private final ClusterImage image;
+    private final Mobility mobility;
+    private final StockCommands commands;
+    private final ApartRules rules;
+    private final Map<String, List<Instance>> residents;
+
+    /// The plan of one move.
+    ///
+    /// @param steps one, or none if the move is out of the question
+    /// @param interrupts whether it restarts the only running replica of a rule
+    record Result(
+            List<StepPlan.Step> steps,
+            List<Remark> obstacles,
+            List<Remark> cautions,
+            boolean runs,
+            boolean interrupts) {}
+
+    public MoveForecast(ClusterImage image, Mobility mobility, String remote) {
+        // Fixes the estimates, which otherwise depend on an instance's neighbours.
+        var samples = new HashMap<InstanceKey, Sample>();
+        for (var one : image.instances()) {
+            var old = MeasuredUsage.of(image, one);
+            samples.put(
+                    InstanceKey.of(one),
+                    new Sample(old.at(), mobility.needed(one), old.rootDisk()));
+        }
+        this.image = Observations.add(image, new MeasuredUsage(samples));
+        this.mobility = mobility;
+        commands = new StockCommands(image.server().product(), remote);
+        rules = ApartRules.of(image);
+        residents = image.instancesByMember();
+    }
+
+    /// Returns why a move must not follow the earlier ones; empty if it may.
+    public List<Remark> obstacles(List<Move> earlier, Move move) {
+        return check(earlier, move).obstacles();
+    }
+
+    public ClusterImage after(List<Move> moves) {
+        return after(moves, image.instances().stream());
+    }
+
+    /// Treats the warnings of an ordinary move as obstacles, since Balance has other choices.
+    Result check(List<Move> earlier, Move move) {
+        var instance =
+                image.instance(move.instance())
+                        .filter(one -> one.location().equals(move.from()))
+                        .orElse(null);
+        if (instance == null || (move.live() && mobility.restarts(instance))) {
+            return refused("balance.obstacle.changed", move);
+        }
+        if (mobility.isPinned(instance)) {
+            return refused("balance.obstacle.pinned", move);
+        }
+        var before = before(earlier, move, instance);
+        boolean grouped = PlacementGroups.Name.of(instance).isPresent();
+        var targets =
+                grouped ? new EligibleMembers(before).of(instance) : mobility.targets(instance);
+        if (!mobility.isUsable(move.to()) || !targets.contains(move.to())) {
+            return refused("balance.obstacle.target", move);
+        }
+        Function<Instance, String> where =
+                one -> before.instance(InstanceKey.of(one)).orElse(one).location();
+        if (rules.cost(instance, move.to(), where)
+                        .compareTo(rules.cost(instance, move.from(), where))
+                > 0) {
+            return refused("balance.obstacle.apart", move);
+        }
+        var plan = InstanceMove.of(before, List.of(move.instance()), move.to(), commands);
+        var obstacles = new ArrayList<>(plan.obstacles());
+        var cautions = new ArrayList<Remark>();
+        plan.cautions().forEach(one -> (isUnavoidable(one) ? cautions : obstacles).add(one));
+        if (obstacles.isEmpty() && fillsPool(earlier, move)) {
+            return refused("balance.obstacle.pool", move);
+        }
+        var alone =
+                rules.rules(instance).stream()
+                        .filter(rule -> mobility.restarts(instance) && runsAlone(instance, rule))
+                        .toList();
+        alone.forEach(rule ->
+                cautions.add(
+                        Remark.caution(
+                                "balance.onlyReplica", move.instance().title(), rule.title())));
+        return new Result(plan.steps(), obstacles, cautions, instance.isUp(), !alone.isEmpty());
+    }
+
+    private static Result refused(String key, Move move) {
+        var why = Remark.danger(key, move.instance().title(), move.from(), move.to());
+        return new Result(List.of(), List.of(why), List.of(), false, false);
+    }
+
+    /// Returns whether no other target would do better: any move parts the neighbours on a member's
+    /// own bridge, and the rules have been compared already.
+    private static boolean isUnavoidable(Remark caution) {
+        return Stream.of(caution.headline(), caution.detail())
+                .anyMatch(text ->
+                        text instanceof Phrase.Keyed(var key, _)
+                                && (key.equals(StartRisk.NEIGHBOURS) || key.startsWith("apart.")));
+    }
+
+    private boolean runsAlone(Instance instance, ApartRules.Rule rule) {
+        return rules.replicas().getOrDefault(rule, List.of()).stream()
+                .noneMatch(one ->
+                        one.isRunning()
+                                && !one.name().equals(instance.name())
+                                && image.member(one.location())
+                                        .filter(MemberImage::answers)
+                                        .isPresent());
+    }
+
+    /// Returns whether the disks of all moves to a target may exceed its pool. Counts no space as
+    /// freed, since servers seldom report the size of a disk.
+    private boolean fillsPool(List<Move> earlier, Move move) {
+        var arrivals =
+                Stream.concat(
+                                earlier.stream().filter(one -> one.to().equals(move.to())),
+                                Stream.of(move))
+                        .toList();
+        if (arrivals.size() == 1) {
+            return false;
+        }
+        var sources = arrivals.stream().map(Move::from).distinct().flatMap(this::on);
+        var copies = StartForecast.ofMoves(image.withInstances(sources.toList()));
+        return arrivals.stream()
+                .flatMap(one -> image.instance(one.instance()).stream())
+                .map(one -> copies.add(one, List.of(move.to()), ArrivalMode.STOPPED))
+                .toList()
+                .getLast()
+                .mayStay();
+    }
+
+    /// Returns the state before a move. Unless a scriptlet or a volume may concern any instance, it
+    /// holds only the replicas and the instances of both members, so that a check stays cheap.
+    private ClusterImage before(List<Move> earlier, Move move, Instance instance) {
+        if (ScriptletSetup.saved(image).isSet()
+                || instance.expandedDevices().values().stream()
+                        .anyMatch(one -> one.containsKey("source"))) {
+            return after(earlier);
+        }
+        var members = List.of(move.from(), move.to());
+        var arrived =
+                earlier.stream()
+                        .filter(one -> members.contains(one.to()))
+                        .flatMap(one -> image.instance(one.instance()).stream());
+        var near = new LinkedHashMap<InstanceKey, Instance>();
+        Stream.of(members.stream().flatMap(this::on), arrived, rules.siblings(instance).stream())
+                .flatMap(each -> each)
+                .forEach(one -> near.put(InstanceKey.of(one), one));
+        return after(
+                earlier.stream().filter(one -> near.containsKey(one.instance())).toList(),
+                near.values().stream());
+    }
+
+    private Stream<Instance> on(String member) {
+        return residents.getOrDefault(member, List.of()).stream();
+    }
+
+    private ClusterImage after(List<Move> moves, Stream<Instance> instances) {
+        var moved = new HashMap<InstanceKey, Instance>();
+        var growth = new HashMap<String, Long>();
+        for (var move : moves) {
+            image.instance(move.instance())
+                    .ifPresent(one -> {
+                        moved.put(move.instance(), relocated(one, move.to()));
+                        growth.merge(move.from(), -mobility.bytes(one), Long::sum);
+                        growth.merge(move.to(), mobility.bytes(one), Long::sum);
+                    });
+        }
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                image.server(),
+                image.cluster(),
+                image.members().stream()
+                        .map(one -> grown(one, growth.getOrDefault(one.name(), 0L)))
+                        .toList(),
+                image.groups(),
+                instances.map(one -> moved.getOrDefault(InstanceKey.of(one), one)).toList(),
+                image.operations(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions(),
+                image.pending());
+    }
+
+    private static MemberImage grown(MemberImage member, long bytes) {
+        if (bytes == 0) {
+            return member;
+        }
+        var load =
+                member.load()
+                        .map(old ->
+                                new MemberLoad(
+                                        old.load(),
+                                        old.processors(),
+                                        old.memoryUsed() + bytes,
+                                        old.memoryTotal(),
+                                        old.uptime(),
+                                        old.pools(),
+                                        old.report()));
+        return new MemberImage(
+                member.member(),
+                load,
+                member.loadHistory(),
+                member.silentSince(),
+                member.reachability(),
+                member.otherLeader());
+    }
+
+    private static Instance relocated(Instance old, String member) {
+        return new Instance(
+                old.name(),
+                old.project(),
+                old.type(),
+                old.status(),
+                old.statusCode(),
+                member,
+                old.architecture(),
+                old.description(),
+                old.ephemeral(),
+                old.stateful(),
+                old.profiles(),
+                old.config(),
+                old.devices(),
+                old.expandedConfig(),
+                old.expandedDevices(),
+                old.createdAt(),
+                old.lastUsedAt(),
+                old.state(),
+                old.snapshots());
+    }
+}
