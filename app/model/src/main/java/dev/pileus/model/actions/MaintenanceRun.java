@@ -13,6 +13,7 @@ import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.internal.state.OperationKind;
+import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.PlanStep.Sentence;
@@ -57,6 +58,12 @@ public final class MaintenanceRun {
 
     /// Runs the steps in order and stops at the first one that does not succeed.
     private Ending ending(Plan plan) {
+        if (plan instanceof EvacuationPlan evacuation) {
+            var failure = new ReplicaMoves(server, evacuation).run();
+            if (failure.isPresent()) {
+                return failure.get();
+            }
+        }
         for (var step : plan.steps()) {
             var ending =
                     step.sentence() instanceof Sentence.Restore(var member, _)

@@ -1,6 +1,9 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.ReplicaMove;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
+import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.scriptlet.ScriptletSession;
 import dev.pileus.model.scriptlet.ScriptletSetup;
@@ -22,16 +25,48 @@ record EvacuationForecaster(
         String remote,
         ServerRules rules,
         ScriptletSetup scriptlet) {
+    /// Computes what the server does by itself.
+    EvacuationPlan byServer() {
+        return plan(
+                scriptlet.isSet()
+                        ? ScriptedEvacuations.of(this, () -> forecasts(List.of()))
+                        : forecasts(List.of()),
+                List.of());
+    }
+
+    /// Computes the plan that also keeps replicas apart. Under a placement scriptlet it only warns,
+    /// since the administrator's scriptlet chooses the targets.
     EvacuationPlan plan() {
+        var stock = byServer();
+        if (stock.instances().stream()
+                .flatMap(one -> image.instance(one.key()).stream())
+                .noneMatch(ReplicaStops::mayHaveRule)) {
+            return stock;
+        }
+        var replicas = new ReplicaPlacement(image, member, rules);
+        var moves =
+                scriptlet.isSet() ? List.<ReplicaMove>of() : replicas.moves(forecasts(List.of()));
+        var plan = moves.isEmpty() ? stock : plan(forecasts(moves), moves);
+        var cautions = new ArrayList<>(ReplicaStops.cautions(image, plan));
+        cautions.addAll(replicas.cautions(plan.instances()));
+        return new EvacuationPlan(
+                member,
+                mode,
+                plan.instances(),
+                plan.counts(),
+                plan.quorum(),
+                cautions,
+                plan.steps(),
+                plan.obstacles());
+    }
+
+    private EvacuationPlan plan(List<InstanceForecast> simulated, List<ReplicaMove> moves) {
         var starts = new EvacuationStarts(image, member, rules);
-        var forecasts =
-                starts.correct(
-                        scriptlet.isSet()
-                                ? ScriptedEvacuations.of(this, this::forecasts)
-                                : forecasts());
+        var forecasts = starts.correct(simulated);
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
         var cautions = new ArrayList<>(starts.cautions());
         cautions.addAll(EvacuationCautions.of(this, forecasts, quorum));
+        moves.forEach(move -> cautions.add(move.note().caution()));
         return new EvacuationPlan(
                 member,
                 mode,
@@ -39,11 +74,11 @@ record EvacuationForecaster(
                 counts(forecasts),
                 quorum,
                 cautions,
-                steps(forecasts),
+                steps(forecasts, moves),
                 new Obstacles(image, member, rules).toEvacuation(mode));
     }
 
-    private List<InstanceForecast> forecasts() {
+    private List<InstanceForecast> forecasts(List<ReplicaMove> first) {
         var instances = image.instancesOn(member);
         var session =
                 scriptlet.isSet() && !instances.isEmpty()
@@ -54,7 +89,9 @@ record EvacuationForecaster(
         for (var order : ProjectOrders.of(instances)) {
             var scripted =
                     session.map(one -> ScriptedPlacement.ofEvacuation(one, rules, member, atOnce));
-            runs.add(new EvacuationSimulation(image, member, mode, rules, scripted).run(order));
+            runs.add(
+                    new EvacuationSimulation(image, member, mode, rules, scripted)
+                            .run(first, order));
         }
         return MergedForecasts.of(image, runs);
     }
@@ -105,7 +142,7 @@ record EvacuationForecaster(
                 .collect(Collectors.toMap(InstanceKey::of, Function.identity()));
     }
 
-    private List<PlanStep> steps(List<InstanceForecast> forecasts) {
+    private List<PlanStep> steps(List<InstanceForecast> forecasts, List<ReplicaMove> moves) {
         var commands = new StockCommands(image.server().product(), remote);
         var stops =
                 forecasts.stream()
@@ -115,11 +152,30 @@ record EvacuationForecaster(
                                 new PlanStep(
                                         new PlanStep.Sentence.StopEphemeral(member, one.key()),
                                         commands.of("stop", one.instance(), one.project())));
-        return Stream.concat(stops, Stream.of(evacuation(commands))).toList();
+        return Stream.concat(stops, Stream.of(evacuation(commands, moves))).toList();
     }
 
-    private PlanStep evacuation(StockCommands commands) {
-        return new PlanStep(
-                new PlanStep.Sentence.Evacuate(member, mode), commands.evacuate(member, mode));
+    /// Returns the step of the evacuation, which begins with the plan's own moves.
+    private PlanStep evacuation(StockCommands commands, List<ReplicaMove> moves) {
+        var lines = new ArrayList<String>();
+        for (var move : moves) {
+            var instance = image.instance(move.instance()).orElseThrow();
+            var name = instance.name();
+            var project = instance.project();
+            if (Origins.of(instance).isEmpty()) {
+                var origin = Instance.EVACUATE_ORIGIN + "=" + member;
+                lines.add(commands.of("config set", name, project, origin));
+            }
+            var carry = commands.move(move.instance(), move.target());
+            lines.addAll(
+                    instance.isUp() && !new InstancePrediction(image).migratesLive(instance, mode)
+                            ? List.of(
+                                    commands.of("stop", name, project),
+                                    carry,
+                                    commands.of("start", name, project))
+                            : List.of(carry));
+        }
+        lines.add(commands.evacuate(member, mode));
+        return new PlanStep(new PlanStep.Sentence.Evacuate(member, mode), String.join("\n", lines));
     }
 }

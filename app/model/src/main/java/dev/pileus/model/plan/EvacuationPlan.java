@@ -57,7 +57,7 @@ public record EvacuationPlan(
         var rules = ServerRules.of(image.server());
         return new EvacuationForecaster(
                         image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
-                .plan();
+                .byServer();
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits

@@ -1,14 +1,18 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.EvacuationCautions.RefusedActions;
 import dev.pileus.model.plan.LeftoverInstances.AutoStart;
 import dev.pileus.model.plan.ServerRules.NoTargetRule;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
@@ -23,6 +27,7 @@ final class EvacuationSimulation {
     private final PlacementGroupFilter groups;
     private final boolean single;
     private final Optional<ScriptedPlacement> scripted;
+    private final Map<InstanceKey, String> ownTargets = new HashMap<>();
     private boolean failed;
     private boolean goesOn;
 
@@ -46,9 +51,18 @@ final class EvacuationSimulation {
         this.single = image.members().size() == 1;
     }
 
-    List<InstanceForecast> run(List<Instance> inServerOrder) {
+    /// Simulates the plan's own moves, and then the server's handling of the other instances.
+    List<InstanceForecast> run(List<ReplicaMove> first, List<Instance> inServerOrder) {
+        var ordered = new ArrayList<Instance>();
+        for (var move : first) {
+            ownTargets.put(move.instance(), move.target());
+            ordered.add(image.instance(move.instance()).orElseThrow());
+        }
+        inServerOrder.stream()
+                .filter(one -> !ownTargets.containsKey(InstanceKey.of(one)))
+                .forEach(ordered::add);
         var forecasts = new ArrayList<InstanceForecast>();
-        for (var instance : inServerOrder) {
+        for (var instance : ordered) {
             var forecast = forecast(instance, decide(instance));
             forecasts.add(isDeleted(instance, forecast) ? forecast.deleted() : forecast);
         }
@@ -120,6 +134,10 @@ final class EvacuationSimulation {
     }
 
     private PlacementPrediction prediction(Instance instance) {
+        var own = ownTargets.get(InstanceKey.of(instance));
+        if (own != null) {
+            return PlacementPrediction.unscripted(placement.placeOn(own, instance, groups));
+        }
         if (scripted.isPresent()) {
             var members = placement.eligibility(instance);
             return members.fitting().isEmpty() && rules.placesScriptedInTurn()

@@ -188,6 +188,15 @@ final class PlacementForecast {
         return destination;
     }
 
+    /// Counts an instance that the plan itself moves to an eligible member.
+    Destination placeOn(String target, Instance instance, PlacementGroupFilter groups) {
+        groups.count(instance, target);
+        var only =
+                others.stream().filter(one -> one.name().equals(target)).map(MemberImage::member);
+        place(new Eligibility(only.toList(), List.of()));
+        return new Destination.MovesTo(target);
+    }
+
     private Destination place(Eligibility members) {
         var fitting = members.names();
         if (fitting.isEmpty()) {

@@ -1,6 +1,8 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.ReplicaMove;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
@@ -145,8 +147,18 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             return Answer.NO;
         }
         var risks = StartRisk.in(plan);
+        var services =
+                ReplicaStops.of(image, plan, List.of()).stream()
+                        .filter(ReplicaStops::stopsAll)
+                        .map(one -> one.risk(name))
+                        .toList();
         // An outage of a published service is named, and does not change the answer.
-        var named = Stream.concat(risks.stream(), StartRisk.outagesIn(plan).stream()).toList();
+        var named =
+                Stream.of(services, risks, StartRisk.outagesIn(plan))
+                        .flatMap(List::stream)
+                        .filter(one -> !ReplicaMove.isNote(one))
+                        .distinct()
+                        .toList();
         if (!named.isEmpty()) {
             grounds.add(new Ground.Uncertain(named.stream().map(StartRisk::doubt).toList()));
         }
@@ -170,7 +182,7 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         if (!stopped.isEmpty()) {
             grounds.add(new Ground.StoppedMeanwhile(stopped));
         }
-        if (risks.stream().anyMatch(StartRisk::isCertain)) {
+        if (!services.isEmpty() || risks.stream().anyMatch(StartRisk::isCertain)) {
             return Answer.NO;
         }
         var grouped = new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP);

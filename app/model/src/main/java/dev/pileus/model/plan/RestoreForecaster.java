@@ -3,6 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
@@ -38,15 +39,21 @@ record RestoreForecaster(
                                 starts.risks().stream().map(StartRisk::caution),
                                 cautions(away).stream())
                         .toList();
-        return new RestorePlan(
-                member,
-                mode,
-                returning,
-                starting.stream().map(InstanceKey::of).toList(),
-                counts(returning),
-                cautions,
-                List.of(step()),
-                new Obstacles(image, member, rules).toRestore(mode, away));
+        var keys = starting.stream().map(InstanceKey::of).toList();
+        var counts = counts(returning);
+        var obstacles = new Obstacles(image, member, rules).toRestore(mode, away);
+        Function<List<Caution>, RestorePlan> plan =
+                all ->
+                        new RestorePlan(
+                                member,
+                                mode,
+                                returning,
+                                keys,
+                                counts,
+                                all,
+                                List.of(step()),
+                                obstacles);
+        return plan.apply(ReplicaStops.cautions(image, plan.apply(cautions)));
     }
 
     private static List<Instance> inServerOrder(Stream<Instance> instances) {

@@ -2,6 +2,8 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.model.health.Headroom;
 import dev.pileus.model.internal.forecast.start.JointEvacuation;
+import dev.pileus.model.internal.forecast.start.ReplicaMove;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.members.MaintenancePlan;
@@ -133,7 +135,7 @@ final class CapacityRules {
                                     && turn.contains(origin));
             var risk = StartRisk.of(caution);
             if (risk.isPresent()) {
-                risk.filter(one -> !one.isCertain())
+                risk.filter(one -> !one.isCertain() && !ReplicaMove.isNote(one))
                         .map(CapacityRules::warning)
                         .ifPresent(warnings::add);
             } else if (!own) {
@@ -151,6 +153,10 @@ final class CapacityRules {
 
     /// Returns a warning that is accepted by cause and instance, since targets change during a run.
     private static Warning warning(StartRisk risk) {
+        if (ReplicaStops.isOutage(risk)) {
+            // Starting the run does not accept it: ReplicaGate asks when the step is due.
+            return new Warning(risk.remark(), Set.of(), false);
+        }
         var cause = risk.cause();
         return new Warning(
                 risk.remark(),

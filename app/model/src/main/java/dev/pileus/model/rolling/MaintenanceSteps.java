@@ -37,6 +37,7 @@ final class MaintenanceSteps implements AutoCloseable {
     private final RunContext context;
     private final ResultGate results;
     private final ReadinessGate readiness;
+    private final ReplicaGate replicas;
 
     /// The evacuation or restore that this console has started, kept until its end is recorded.
     private Optional<Future<Outcome>> own = Optional.empty();
@@ -48,6 +49,7 @@ final class MaintenanceSteps implements AutoCloseable {
         this.context = context;
         results = new ResultGate(context);
         readiness = new ReadinessGate(context);
+        replicas = new ReplicaGate(context);
     }
 
     boolean advance(Step step) {
@@ -57,7 +59,7 @@ final class MaintenanceSteps implements AutoCloseable {
                     HostSteps.failure(step, List.of(member), List.of(Choice.RETRY, Choice.SKIP)));
         }
         if (member.state(step).isPending()) {
-            close();
+            forgetOperation();
             return step == Step.EVACUATE ? evacuate(member) : restore(member);
         }
         if (own.isEmpty()) {
@@ -110,10 +112,9 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         var survey = gates.survey();
         if (survey.status(name) != MemberStatus.EVACUATED) {
-            return begin(
-                    Step.EVACUATE,
-                    member,
-                    CapacityRules.evacuationPlan(survey.image(), name, run.request()));
+            var plan = CapacityRules.evacuationPlan(survey.image(), name, run.request());
+            return replicas.passes(gates, Step.EVACUATE, plan.plan(), turn)
+                    && begin(Step.EVACUATE, member, plan);
         }
         if (member.state(Step.EVACUATE).attempt() > 1) {
             // An earlier attempt has completed it; its result is checked as that of an unseen step.
@@ -147,10 +148,14 @@ final class MaintenanceSteps implements AutoCloseable {
         if (!survey.status(name).inMaintenance()) {
             return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
         }
+        var plan = CapacityRules.restorePlan(survey.image(), name);
+        if (!replicas.passes(gates, Step.RESTORE, plan.plan(), List.of())) {
+            return false;
+        }
         var running = DisplacedInstances.running(survey.image().instances(), name);
         var keys = running.stream().map(key -> RunBaseline.returning(member, key)).toList();
         context.advance(draft -> draft.accept(Set.copyOf(keys)));
-        return begin(Step.RESTORE, member, CapacityRules.restorePlan(survey.image(), name));
+        return begin(Step.RESTORE, member, plan);
     }
 
     /// Starts what a restore has stopped, in case that its failure was not seen as it happened.
@@ -259,6 +264,11 @@ final class MaintenanceSteps implements AutoCloseable {
     /// Stops waiting for the evacuation or restore, which continues on the server.
     @Override
     public void close() {
+        forgetOperation();
+        replicas.close();
+    }
+
+    private void forgetOperation() {
         own.ifPresent(operation -> operation.cancel(true));
         own = Optional.empty();
         results.close();

@@ -1,13 +1,16 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.Instance;
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.health.Headroom;
+import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,11 +28,17 @@ record TurnOrder(
         RollingRequest request,
         RunSurvey survey,
         Set<String> unproven,
-        Function<Collection<String>, Headroom> headroom) {
+        Function<Collection<String>, Headroom> headroom,
+        List<Set<String>> services) {
     private static final Set<String> NO_DOMAIN = Set.of("", "default");
 
     TurnOrder(RollingRequest request, RunSurvey survey, Set<String> unproven) {
-        this(request, survey, unproven, Headroom.estimator(survey.image()));
+        this(
+                request,
+                survey,
+                unproven,
+                Headroom.estimator(survey.image()),
+                request.pace() == Pace.ONE_AT_A_TIME ? List.of() : services(survey.image()));
     }
 
     /// Returns the members whose reboot was ordered and then skipped without proof that it
@@ -96,7 +105,8 @@ record TurnOrder(
     /// Returns whether quorum and capacity let the members go down together. The console's own
     /// computer goes alone, since its reboot would cut off the commands to the others. At most one
     /// Ceph member goes, since Ceph spreads replicas over members regardless of failure domains. A
-    /// member goes alone if a service on its host has to be asked.
+    /// member goes alone if a service on its host has to be asked. A turn never holds all running
+    /// replicas of a rule between its members.
     private boolean mayGoTogether(List<String> turn) {
         var down = new HashSet<>(unproven);
         down.addAll(turn);
@@ -104,8 +114,21 @@ record TurnOrder(
                 && turn.stream().noneMatch(this::isThisComputer)
                 && ServiceDoubts.about(survey.image(), turn).stream()
                         .allMatch(Doubt.CephUnasked.class::isInstance)
+                && services.stream().noneMatch(turn::containsAll)
                 && CephGates.marked(survey.image(), turn).size() <= 1
                 && (!CapacityRules.migrates(request) || headroom.apply(turn).fits());
+    }
+
+    /// Returns the members that run the replicas of each rule, if they are several.
+    private static List<Set<String>> services(ClusterImage image) {
+        return ApartRules.of(image).replicas().values().stream()
+                .map(all ->
+                        all.stream()
+                                .filter(Instance::isRunning)
+                                .map(Instance::location)
+                                .collect(Collectors.toSet()))
+                .filter(members -> members.size() > 1)
+                .toList();
     }
 
     private int rank(String name) {

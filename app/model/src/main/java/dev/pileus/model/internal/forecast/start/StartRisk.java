@@ -49,7 +49,9 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         /// The plan succeeds, but the instance or another one will not start the next time.
         NEXT_START,
         /// The instance runs, but does not serve as before.
-        SERVICE
+        SERVICE,
+        /// The plan succeeds, but concerns a rule that keeps replicas apart.
+        REPLICAS
     }
 
     /// What a check has found. Holds no measured figure, so that a saved plan stays valid.
@@ -89,7 +91,7 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
 
         /// Returns whether the harm follows a plan that succeeds.
         boolean isOutage() {
-            return stage == Stage.NEXT_START || stage == Stage.SERVICE;
+            return stage != Stage.COPY && stage != Stage.START;
         }
 
         Cause atNextStart() {
@@ -109,6 +111,18 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
                     ? new Cause(Likelihood.POSSIBLE, stage, textKey, subject)
                     : this;
         }
+    }
+
+    /// Returns a statement about the replicas of a service.
+    ///
+    /// @param textKey of a headline with the instances, the members and the service; its `.detail`
+    ///   has the service
+    public static StartRisk ofReplicas(
+            String textKey, String service, List<InstanceKey> instances, List<String> members) {
+        return new StartRisk(
+                new Cause(Likelihood.POSSIBLE, Stage.REPLICAS, textKey, service),
+                instances,
+                members);
     }
 
     /// Returns the risks that a copy or a start of the plan fails.
@@ -177,6 +191,7 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
                                     "plan.start.unread");
                     case START ->
                             worded("plan.start.fails", "plan.start.mayFail", "plan.start.unread");
+                    case REPLICAS -> cause.textKey();
                     case NEXT_START -> "plan.outage.nextStart";
                     case SERVICE ->
                             worded(
@@ -187,6 +202,12 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         var names =
                 Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", ");
         var members = Phrase.firstOf(targets, NAMED, ", ");
+        if (cause.stage() == Stage.REPLICAS) {
+            return new Remark(
+                    ReplicaMove.isNote(this) ? Tone.NEUTRAL : Tone.CAUTION,
+                    Phrase.of(headline, names, members, cause.subject()),
+                    Phrase.of(headline + ".detail", cause.subject()));
+        }
         return new Remark(
                 isCertain() ? Tone.DANGER : Tone.CAUTION,
                 Phrase.of(headline, names, members),

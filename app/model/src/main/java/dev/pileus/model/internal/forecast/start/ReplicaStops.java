@@ -1,0 +1,122 @@
+package dev.pileus.model.internal.forecast.start;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.ApartRules.Rule;
+import dev.pileus.model.internal.state.PlacementGroups;
+import dev.pileus.model.plan.Caution;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Plan;
+import dev.pileus.model.plan.RestorePlan;
+import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The running replicas of one rule that an evacuation or a restore stops, if only for a restart. A
+/// rule with one known instance counts too: servers list those of a dead member without their keys.
+///
+/// @param serving the replicas that run meanwhile. If the plan moves one first and awaits it, they
+///   include those that stop after it
+public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance> serving) {
+    private static final String OUTAGE = "replicas.outage";
+    private static final Set<UserImpact> UNINTERRUPTED =
+            Set.of(UserImpact.STAYS_UP, UserImpact.LEFT_RUNNING);
+
+    /// Returns an entry for each rule of which a plan stops a replica.
+    ///
+    /// @param away the other members that go down, whose replicas do not count as serving
+    public static List<ReplicaStops> of(ClusterImage image, Plan plan, Collection<String> away) {
+        var stopped = stopped(plan);
+        if (stopped.stream()
+                .flatMap(key -> image.instance(key).stream())
+                .noneMatch(ReplicaStops::mayHaveRule)) {
+            return List.of();
+        }
+        var awaited =
+                ReplicaMove.in(plan).stream()
+                        .filter(ReplicaMove::awaited)
+                        .map(ReplicaMove::instance)
+                        .toList();
+        var all = new ArrayList<ReplicaStops>();
+        for (var entry : ApartRules.of(image).replicas().entrySet()) {
+            var running = entry.getValue().stream().filter(Instance::isRunning).toList();
+            var keys = running.stream().map(InstanceKey::of).toList();
+            var stopping = keys.stream().filter(stopped::contains).toList();
+            var first = awaited.stream().filter(keys::contains).limit(1).toList();
+            var unavailable =
+                    first.isEmpty() ? stopping : first.stream().filter(stopped::contains).toList();
+            var serving =
+                    running.stream()
+                            .filter(one -> !unavailable.contains(InstanceKey.of(one)))
+                            .filter(one -> !away.contains(one.location()))
+                            .filter(one -> isInService(image, one.location()))
+                            .toList();
+            if (!stopping.isEmpty()) {
+                all.add(new ReplicaStops(entry.getKey(), stopping, serving));
+            }
+        }
+        return all;
+    }
+
+    /// Returns whether an instance names a rule or a placement group, without reading the others.
+    public static boolean mayHaveRule(Instance instance) {
+        return !instance.setting(ApartRules.KEY).isEmpty()
+                || !instance.setting(PlacementGroups.KEY).isEmpty();
+    }
+
+    private static Set<InstanceKey> stopped(Plan plan) {
+        var stopped = new HashSet<InstanceKey>();
+        switch (plan) {
+            case EvacuationPlan evacuation ->
+                    evacuation.instances().stream()
+                            .filter(one -> !UNINTERRUPTED.contains(one.meanwhile()))
+                            .forEach(one -> stopped.add(one.key()));
+            case RestorePlan restore ->
+                    restore.returning().stream()
+                            .filter(one -> one.meanwhile() != UserImpact.STAYS_UP)
+                            .forEach(one -> stopped.add(one.key()));
+        }
+        return stopped;
+    }
+
+    private static boolean isInService(ClusterImage image, String member) {
+        return image.member(member)
+                .filter(one -> one.answers() && one.condition() == MemberStatus.ONLINE)
+                .isPresent();
+    }
+
+    /// Returns a plan's cautions, preceded by one for each service that it interrupts.
+    public static List<Caution> cautions(ClusterImage image, Plan plan) {
+        var outages =
+                of(image, plan, List.of()).stream()
+                        .filter(one -> one.serving.isEmpty())
+                        .map(one -> one.risk(plan.member()).caution());
+        return Stream.concat(outages, plan.cautions().stream()).toList();
+    }
+
+    /// Returns whether a risk says that a service is interrupted.
+    public static boolean isOutage(StartRisk risk) {
+        return risk.cause().textKey().equals(OUTAGE);
+    }
+
+    /// Returns whether every running replica stops, at once or in turn.
+    public boolean stopsAll() {
+        return serving.stream().map(InstanceKey::of).allMatch(stopping::contains);
+    }
+
+    /// Returns the statement that every running replica stops.
+    public StartRisk risk(String member) {
+        return StartRisk.ofReplicas(
+                serving.isEmpty() ? OUTAGE : "replicas.together",
+                rule.title(),
+                stopping,
+                List.of(member));
+    }
+}

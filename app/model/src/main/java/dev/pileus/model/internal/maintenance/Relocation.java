@@ -1,0 +1,81 @@
+package dev.pileus.model.internal.maintenance;
+
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+
+/// The requests that move one instance to another member. They throw as a [Task] does.
+public record Relocation(InstanceKey instance, String target, int secondsToStop) {
+    private static final Duration TIMEOUT = Duration.ofHours(6);
+
+    /// Stops, moves and starts the instance. It is started again even if the move fails.
+    public void moveWithRestart(ServerApi server) {
+        stop(server);
+        try {
+            move(server, false);
+        } catch (ClientException | FailedException failure) {
+            throw startedAgain(server, failure);
+        }
+        startOnTarget(server);
+    }
+
+    public void startOnTarget(ServerApi server) {
+        try {
+            start(server);
+        } catch (ClientException | FailedException failure) {
+            throw new FailedException(
+                    Phrase.of("members.move.notStarted", instance.title(), target),
+                    FailedException.wordsOf(failure));
+        }
+    }
+
+    /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
+    private void start(ServerApi server) {
+        ScopedValue.where(Task.STOPPED, () -> false).run(() -> change(server, "start", false));
+    }
+
+    /// Starts the instance on its source after a failed move and returns the exception to throw,
+    /// which also reports a failed start.
+    private RuntimeException startedAgain(ServerApi server, RuntimeException failure) {
+        try {
+            start(server);
+            return failure;
+        } catch (ClientException | FailedException stopped) {
+            stopped.addSuppressed(failure);
+            return new FailedException(
+                    Phrase.of(
+                            "members.move.leftStopped",
+                            instance.title(),
+                            FailedException.wordsOf(failure)));
+        }
+    }
+
+    public void move(ServerApi server, boolean live) {
+        var accepted = server.instances().move(instance.project(), instance.name(), target, live);
+        OperationWaiter.finish(server, accepted, TIMEOUT);
+    }
+
+    /// Stops the instance, by force if a clean shutdown fails or times out, as an evacuation does.
+    private void stop(ServerApi server) {
+        try {
+            change(server, "stop", false);
+        } catch (ClientException | FailedException stubborn) {
+            if (Task.isStopped()) {
+                throw stubborn;
+            }
+            change(server, "stop", true);
+        }
+    }
+
+    private void change(ServerApi server, String action, boolean force) {
+        var change = new InstanceStateChange(action, secondsToStop, force, false);
+        var accepted = server.instances().change(instance.project(), instance.name(), change);
+        OperationWaiter.finish(server, accepted, TIMEOUT);
+    }
+}
