@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.model.text.Tone;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.theme.TextRuler;
@@ -108,8 +109,16 @@ final class ValueColumn<R, T> extends TableColumn<R, T> {
             dot.setVisible(value != null); // if it were removed, it would have to be styled again
             setText(value == null ? null : messages.text(column.text().apply(value)));
             if (value != null) {
-                column.manner().dot().ifPresent(tone -> ToneStyle.paint(dot, tone.apply(value)));
-            }
-        }
+                column.manner().dot().ifPresent(tone -> paint(tone.apply(value)));
+}
+}
+
+/// Applies the style at once, since [ScrollingSkin] reuses rows after the frame's CSS pass.
+private void paint(Tone tone) {
+if (!dot.getStyleClass().contains(tone.styleClass())) {
+ToneStyle.paint(dot, tone);
+dot.applyCss();
+}
+}
     }
 }
