@@ -151,10 +151,11 @@ public record InstanceSource(
                 "");
     }
 
-    /// Describes the source without the image secret, so that it is safe to log.
+    /// Describes the source without the image secret and the login of a registry, so that it is safe to log.
     @Override
     public String toString() {
-        return "InstanceSource[" + type + " " + server + fingerprint + alias + source + "]";
+        var address = server.replaceFirst("://.*@", "://");
+return "InstanceSource[" + type + " " + address + fingerprint + alias + source + "]";
     }
 
     /// Returns whether a copy omits the snapshots.

@@ -96,7 +96,7 @@ final class InstanceWorkflow extends FormWorkflow {
                 new ImageInputs(
                         sources.catalogs(),
                         cluster,
-                        new ImageInputs.Needs(project, machine, architectures));
+                        new ImageInputs.Needs(project, machine, architectures, true));
         if (!within.isEmpty()) {
             project.set(within);
         }

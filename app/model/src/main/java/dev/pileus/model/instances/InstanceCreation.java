@@ -1,5 +1,6 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -46,7 +47,7 @@ public record InstanceCreation(
         Map.of(
                         "alias", wanted.source().alias(),
                         "fingerprint", wanted.source().fingerprint(),
-                        "server", wanted.source().server(),
+                        "server", OciImages.hideLogin(wanted.source().server()),
                         "protocol", wanted.source().protocol(),
                         "source", wanted.source().source())
                 .forEach((key, value) -> {
@@ -205,8 +206,13 @@ public record InstanceCreation(
             implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
-            OperationWaiter.finish(
-                    server, server.instances().create(project, wanted, target), TIMEOUT);
+            if (wanted.source().protocol().equals(OciImages.PROTOCOL)) {
+var refusal = OciImages.refusal(server.server().get(), wanted.type().equals(Instance.VIRTUAL_MACHINE));
+if (refusal.isPresent()) {
+throw new FailedException(refusal.get());
+}
+}
+OperationWaiter.finish(server, server.instances().create(project, wanted, target), TIMEOUT);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.client.remotes.internal.ImageRemote;
 import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
 import static dev.pileus.model.planfile.SamplePlans.EVACUATE;
 import static dev.pileus.model.planfile.SamplePlans.image;
@@ -45,6 +46,13 @@ class PlanFormatTest {
         plan = saved(EVACUATE, image(scene()));
         text = PlanFormat.text(plan);
     }
+
+@Test
+void refusesToSaveTheLoginOfARegistry() {
+var source = new ImageRemote("own", "https://me:hunter2@oci.invalid", "oci", "", "").source("app:1");
+
+assertThat(RequestSecrets.find(source)).contains("server");
+}
 
     @Test
     void readsWhatItWrote() throws Exception {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.images.internal;
 
+import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
@@ -58,12 +59,12 @@ public final class ImageInputs {
     public record Needs(
             ObservableValue<String> project,
             ObservableValue<Boolean> machine,
-            ObservableValue<List<String>> architectures) {
+            ObservableValue<List<String>> architectures, boolean isNew) {
         public static Needs of(Instance instance) {
             return new Needs(
                     new SimpleStringProperty(instance.project()),
                     new SimpleBooleanProperty(instance.isVirtualMachine()),
-                    new SimpleObjectProperty<>(List.of(instance.architecture())));
+                    new SimpleObjectProperty<>(List.of(instance.architecture())), false);
         }
     }
 
@@ -82,9 +83,17 @@ public final class ImageInputs {
         var named = remotes.get().namedIn(typed());
         if (!named.equals(remote)) {
             remote = named;
-            named.map(catalogs::open).ifPresent(reading::bind);
-        }
-    }
+            named.filter(one -> !isRegistry(one)).map(catalogs::open).ifPresent(reading::bind);
+}
+}
+
+private static boolean isRegistry(ImageRemote remote) {
+return remote.protocol().equals(OciImages.PROTOCOL);
+}
+
+private Optional<Phrase> registryRefusal() {
+return needs.isNew() ? OciImages.refusal(cluster.server(), needs.machine().getValue()) : Optional.of(Phrase.of("catalog.oci.rebuild"));
+}
 
     /// Returns the values on which [#source] and [#isComplete] depend.
     public Stream<ObservableValue<?>> inputs() {
@@ -129,7 +138,11 @@ public final class ImageInputs {
         var menu = new MenuButton(form.messages().text("catalog.browse"));
         menu.setId("image-browse");
         menu.setMinWidth(Region.USE_PREF_SIZE);
-        for (var one : remotes.get().all()) {
+        boolean registries = needs.isNew() && OciImages.areSupported(cluster.server());
+for (var one : remotes.get().all()) {
+if (isRegistry(one) && !registries) {
+continue;
+}
             var item = new MenuItem(one.name() + ":");
             item.setId("image-remote-" + one.name());
             item.setMnemonicParsing(false);
@@ -177,7 +190,7 @@ public final class ImageInputs {
 
     private List<Offer> matches() {
         var words = name();
-        return remote.isPresent() && reading.get() instanceof Reading.Read(var catalog, _)
+        return remote.filter(one -> !isRegistry(one)).isPresent() && reading.get() instanceof Reading.Read(var catalog, _)
                 ? catalog
                         .offers(
                                 cluster,
@@ -195,7 +208,7 @@ public final class ImageInputs {
 
     private Note note() {
         if (remote.isPresent()) {
-            return catalogNote(remote.get());
+            return isRegistry(remote.get()) ? registryNote(remote.get()) : catalogNote(remote.get());
         }
         if (typed().isEmpty() || local().named(typed()).isPresent()) {
             return Note.neutral("instances.image.note");
@@ -205,7 +218,12 @@ public final class ImageInputs {
                 : Note.caution("instances.image.unknown", needs.project().getValue());
     }
 
-    private Note catalogNote(ImageRemote named) {
+    private Note registryNote(ImageRemote named) {
+return registryRefusal().map(why -> new Note(Tone.DANGER, why)).orElse(
+OciImages.isReference(name()) ? Note.neutral("catalog.chosen", OciImages.hideLogin(named.url())) : Note.neutral("catalog.oci.type", named.name()));
+}
+
+private Note catalogNote(ImageRemote named) {
         int found = matches().size();
         return switch (reading.get()) {
             case Reading.Pending _ -> Note.neutral("catalog.reading", named.url());
@@ -242,6 +260,9 @@ public final class ImageInputs {
     /// Returns whether the text can be an image's name, rather than words of a search. The server
     /// may know a name that the catalog lacks, such as the fingerprint of an older build.
     public boolean isComplete() {
+if (remote.filter(ImageInputs::isRegistry).isPresent()) {
+return registryRefusal().isEmpty() && OciImages.isReference(name());
+}
         return !name().isEmpty()
                 && (remote.isEmpty()
                         || offer().isPresent()

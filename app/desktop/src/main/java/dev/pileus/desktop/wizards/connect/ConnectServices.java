@@ -1,5 +1,6 @@
 package dev.pileus.desktop.wizards.connect;
 
+import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.internal.ImageRemote;
@@ -44,7 +45,7 @@ public record ConnectServices(
     /// @param directory of the console's configuration; need not exist
     public static ConnectServices in(Path directory, InstantSource time) throws IOException {
         return in(directory, time, () -> FoundRemotes.in(ClientEnvironment.real()))
-                .withImageRemotes(() -> FoundRemotes.imageRemotesIn(ClientEnvironment.real()))
+                .withImageRemotes(() -> ImageRemotes.configuredIn(ClientEnvironment.real()))
                 .withSandbox(RunningSandbox::ofThisUser);
     }
 

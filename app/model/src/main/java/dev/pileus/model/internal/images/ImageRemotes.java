@@ -1,5 +1,8 @@
 package dev.pileus.model.internal.images;
 
+import dev.pileus.client.remotes.ClientEnvironment;
+import dev.pileus.client.remotes.FoundRemotes;
+import java.util.stream.Stream;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.model.plan.StockCommands;
@@ -29,7 +32,12 @@ public record ImageRemotes(List<ImageRemote> all) {
         all = List.copyOf(all);
     }
 
-    /// Adds the built-in remotes to the configured ones. Of two with one name, the first counts.
+    /// Reads the image servers and OCI registries of the stock clients; blocks.
+public static List<ImageRemote> configuredIn(ClientEnvironment environment) {
+return Stream.concat(FoundRemotes.imageRemotesIn(environment).stream(), FoundRemotes.registriesIn(environment).stream()).toList();
+}
+
+/// Adds the built-in remotes to the configured ones. Of two with one name, the first counts.
     public static ImageRemotes of(List<ImageRemote> configured, Capabilities server) {
         var byName = new TreeMap<String, ImageRemote>();
         configured.stream()
@@ -67,13 +75,12 @@ public record ImageRemotes(List<ImageRemote> all) {
         if (builtIn.isPresent()) {
             return command.apply(builtIn.get() + ":" + image);
         }
-        var name = url.replaceAll("^https://|/$", "").replaceAll("[^\\w.]+", "-");
+        var name = url.replaceAll("^https://(.*@)?|/$", "").replaceAll("[^\\w.]+", "-");
         var add =
                 commands.command("remote add")
-                        .arguments(name, url)
+                        .arguments(name, OciImages.hideLogin(url))
                         .flag(
-                                source.protocol().equals(ImageRemote.SIMPLESTREAMS)
-                                        ? "--protocol=simplestreams"
+                                List.of(ImageRemote.SIMPLESTREAMS, OciImages.PROTOCOL).contains(source.protocol()) ? "--protocol=" + source.protocol()
                                         : "--public")
                         .project(source.project());
         return add.line() + "\n" + command.apply(name + ":" + image);

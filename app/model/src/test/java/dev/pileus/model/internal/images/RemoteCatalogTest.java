@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.images;
 
+import dev.pileus.model.text.Phrase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,6 +65,28 @@ class RemoteCatalogTest {
     void stop() {
         server.close();
     }
+
+@Test
+void findsRegistriesAndShowsNoLogin() throws IOException {
+Files.writeString(Files.createDirectories(tree.resolve(".config/incus")).resolve("config.yml"),
+"""
+remotes:
+  open: {addr: "https://oci.invalid", protocol: oci, public: true}
+  own: {addr: "https://me:hunter2@oci.invalid:5000/team", protocol: oci}
+  unparsable: {addr: "https://me:hunter%zz@oci.invalid", protocol: oci}
+  token: {addr: "https://hunter2@oci.invalid", protocol: oci}
+""");
+var environment = new ClientEnvironment(Map.of(), tree, tree, ClientEnvironment.OperatingSystem.LINUX);
+var remotes = new ImageRemotes(ImageRemotes.configuredIn(environment));
+var source = remotes.namedIn("own:").orElseThrow().source("app:1");
+
+assertThat(remotes.all()).map(ImageRemote::name).containsExactlyInAnyOrder("open", "own");
+assertThat(source.server()).contains("me:hunter2@");
+assertThat(source.toString()).doesNotContain("hunter2");
+assertThat(ImageRemotes.command(source, new StockCommands(Product.INCUS, ""), image -> image))
+.contains("--protocol=oci").endsWith("\noci.invalid-5000-team:app:1").doesNotContain("hunter2");
+assertThat(OciImages.refusal(scene(Software.LXD_5_0).image().server(), false)).contains(Phrase.of("catalog.oci.unsupported"));
+}
 
     @Test
     void offersWhatTheServerCanUse() throws IOException {
