@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.run.BackupSettings;
@@ -20,8 +21,10 @@ final class BackupOptions {
             description = "only this project; may be repeated")
     List<String> projects = new ArrayList<>();
 
-    @Option(
-            names = "--compression",
+    @Option(names = "--tag", paramLabel = "TAG", description = "only the instances with this tag at each run, and any NAME; may be repeated")
+List<String> tags = new ArrayList<>();
+
+@Option(names = "--compression",
             paramLabel = "gzip|zstd|xz|none",
             description = "default: gzip; only none for restic")
     String compression = "";
@@ -36,7 +39,7 @@ final class BackupOptions {
     boolean isGiven() {
         return !projects.isEmpty()
                 || !compression.isEmpty()
-                || !names.isEmpty()
+                || !names.isEmpty() || !tags.isEmpty()
                 || !consistency.value().equals(Consistency.DEFAULT);
     }
 
@@ -49,10 +52,14 @@ final class BackupOptions {
                     Phrase.of("backup.compression.deduplicated", compression),
                     CommandFailure.USAGE);
         }
-        try {
-            return new BackupSettings(
+        for (var tag : tags) {
+if (!Tags.isName(tag)) {
+throw new CommandFailure(Phrase.of("tags.name.bad", tag), CommandFailure.USAGE);
+}
+}
+try { return new BackupSettings(
                     BackupLocationOptions.absolute(to, invocation),
-                    new BackupScope(projects, names),
+                    new BackupScope(projects, names, tags),
                     compression,
                     consistency.value());
         } catch (FailedException wrong) {

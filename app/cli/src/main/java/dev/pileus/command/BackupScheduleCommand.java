@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "schedule",
         description = {
             "Sets up regular backups: writes a systemd timer, launchd job or Windows task, and prints how to enable it.",
-            "With --to, adds a schedule, or replaces the one with that folder, projects and names. Without it, writes out a saved one again."
+            "With --to, adds a schedule, or replaces the one with that folder, projects, tags and names. Without it, writes out a saved one again."
         })
 final class BackupScheduleCommand extends ConsoleCommand {
     @Mixin private final ConnectOptions connect = new ConnectOptions();

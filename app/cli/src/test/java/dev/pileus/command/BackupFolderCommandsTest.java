@@ -110,7 +110,7 @@ class BackupFolderCommandsTest {
 
     @Test
     void refusesANewerFormat() throws IOException {
-        editManifest("\"version\" : 1", "\"version\" : 2");
+        editManifest("\"version\" : 1", "\"version\" : 3");
 
         assertFails("needs a newer Pileus");
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.internal.planning.OmittedIfEmpty;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.ResourceKind;
@@ -88,9 +89,10 @@ final class RequestMapping {
             case Record part -> {
                 var map = new LinkedHashMap<String, @Nullable Object>();
                 for (var component : raw.getRecordComponents()) {
-                    map.put(
-                            key(component),
-                            write(valueOf(component, part), component.getGenericType()));
+                    var entry = write(valueOf(component, part), component.getGenericType());
+if (!(component.isAnnotationPresent(OmittedIfEmpty.class) && List.of().equals(entry))) {
+map.put(key(component), entry);
+}
                 }
                 yield map;
             }

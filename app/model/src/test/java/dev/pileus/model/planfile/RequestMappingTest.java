@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.internal.backup.store.BackupScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
@@ -51,6 +52,14 @@ class RequestMappingTest {
         assertThat(RequestMapping.read(YamlReader.read(written), ChangeRequest.class))
                 .isEqualTo(request);
     }
+
+@Test
+void writesTheTagsOfABackupOnlyIfItHasAny() {
+var tagged = new BackupScope(List.of(), List.of(), List.of("db"));
+
+assertThat(RequestMapping.write(tagged, BackupScope.class)).isEqualTo(Map.of("projects", List.of(), "names", List.of(), "tags", List.of("db")));
+assertThat(RequestMapping.write(BackupScope.EVERYTHING, BackupScope.class)).isEqualTo(Map.of("projects", List.of(), "names", List.of()));
+}
 
     /// Saved files use these names. Renaming a request, a component or a constant needs a new
     /// format version; add the names of a new one to the list.

@@ -1,5 +1,7 @@
 package dev.pileus.desktop.backup.internal;
 
+import java.util.Collection;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.store.ClusterImage;
@@ -18,11 +20,12 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// The fields that narrow a backup to projects and names.
+/// The fields that narrow a backup to projects, names and tags.
 final class ScopeInputs {
     private final ObjectProperty<Boolean> narrowed = new SimpleObjectProperty<>();
     private final Map<String, BooleanProperty> projects = new TreeMap<>();
-    private final StringProperty names = new SimpleStringProperty();
+    private final Map<String, BooleanProperty> tags = new TreeMap<>();
+private final StringProperty names = new SimpleStringProperty();
 
     ScopeInputs(BackupScope initial, ClusterImage image) {
         narrowed.set(!initial.isEverything());
@@ -31,10 +34,12 @@ final class ScopeInputs {
                 .projects()
                 .forEach(one -> projects.put(one.name(), new SimpleBooleanProperty()));
         initial.projects().forEach(name -> projects.put(name, new SimpleBooleanProperty(true)));
-    }
+image.instances().stream().flatMap(one -> Tags.of(one).stream()).forEach(tag -> tags.computeIfAbsent(tag, _ -> new SimpleBooleanProperty()));
+initial.tags().forEach(tag -> tags.put(tag, new SimpleBooleanProperty(true)));
+}
 
     List<Observable> inputs() {
-        return Stream.<Observable>concat(Stream.of(narrowed, names), projects.values().stream())
+        return Stream.of(List.of(narrowed, names), projects.values(), tags.values()).<Observable>flatMap(Collection::stream)
                 .toList();
     }
 
@@ -42,7 +47,7 @@ final class ScopeInputs {
     Optional<BackupScope> scope() {
         var typed = words(names.get());
         return narrowed.get()
-                ? Optional.of(new BackupScope(Form.ticked(projects), typed))
+                ? Optional.of(new BackupScope(Form.ticked(projects), typed, Form.ticked(tags)))
                         .filter(scope -> !scope.isEverything())
                 : Optional.of(BackupScope.EVERYTHING);
     }
@@ -61,7 +66,10 @@ final class ScopeInputs {
                         .ticks("backup-project", projects)
                         .section(Phrase.of("backups.scope.names"))
                         .text("backup-names", names, Phrase.of("backups.scope.names.prompt"));
-        form.section(Phrase.of("backups.scope"))
+        if (!tags.isEmpty()) {
+some.section(Phrase.of("views.column.tags")).ticks("backup-tag", tags).note(Phrase.of("tags.backup"));
+}
+form.section(Phrase.of("backups.scope"))
                 .choice(
                         narrowed,
                         List.of(

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.job;
 
+import java.util.stream.Stream;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -27,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The files of one cluster's [BackupJournal]: `journal.json`, and for run N the list of its
 /// archives in `N.json` and, while it runs, the lock `N.lock`.
 record JournalFile(Path directory) {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final Retry WHILE_LOCKED =
             Retry.every(Duration.ofMillis(20)).within(Duration.ofSeconds(10)).uninterruptibly();
 
@@ -125,6 +126,7 @@ record JournalFile(Path directory) {
     /// Uses version 1, with its one schedule at the top level, where that loses nothing: a timer
     /// may still start an earlier release. That would take the repository of a schedule for a
     /// folder, so such a schedule needs version 3. The runs into one merely do not count there.
+    /// Tags need version 4, also those of a run, which would count as a backup of everything.
     private static ObjectNode tree(Content content) {
         boolean plain =
                 content.schedules().stream()
@@ -134,7 +136,8 @@ record JournalFile(Path directory) {
                                         && !one.isTest()
                                         && one.consistency().equals(Consistency.DEFAULT));
         boolean restic = content.schedules().stream().anyMatch(one -> one.setup().usesRepository());
-        int version = restic ? VERSION : plain ? 1 : 2;
+        boolean tagged = Stream.concat(content.schedules().stream().map(one -> one.setup().scope()), content.runs().stream().map(RecordedRun::scope)).anyMatch(scope -> !scope.tags().isEmpty());
+int version = tagged ? VERSION : restic ? 3 : plain ? 1 : 2;
         var tree = Json.mapper().createObjectNode().put("version", version);
         tree.setAll(Json.mapper().<ObjectNode>valueToTree(content));
         if (version == 1) {

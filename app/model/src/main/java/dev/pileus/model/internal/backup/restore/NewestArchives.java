@@ -186,6 +186,7 @@ final class NewestArchives {
         var scopes = witnesses.stream().map(one -> manifest(one).scope()).toList();
         return new BackupScope(
                 scopes.stream().flatMap(one -> one.projects().stream()).toList(),
-                scopes.stream().flatMap(one -> one.names().stream()).toList());
+                scopes.stream().flatMap(one -> one.names().stream()).toList(),
+scopes.stream().flatMap(one -> one.tags().stream()).toList());
     }
 }

@@ -218,7 +218,7 @@ public final class RestorePlanner {
                     Remark.caution(
                             "restore.note.narrow",
                             RestoreDraft.some(
-                                    Stream.concat(taken.projects().stream(), taken.names().stream())
+                                    Stream.concat(taken.projects().stream(), taken.selectors().stream())
                                             .toList())));
         }
         if (target.image().isRestricted()) {

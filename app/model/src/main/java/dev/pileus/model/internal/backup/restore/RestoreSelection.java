@@ -29,7 +29,7 @@ public record RestoreSelection(
 
     /// Returns whether a backup was asked to hold all of the selected project, or of all projects.
     boolean isWithin(BackupScope scope) {
-        return scope.names().isEmpty() && scope.includesProject(project);
+        return scope.takesWholeProjects() && scope.includesProject(project);
     }
 
     boolean isSingle() {

@@ -148,8 +148,7 @@ public final class BackupPlan {
         var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
-                        BackupManifest.VERSION,
-                        preparedAt,
+                        BackupManifest.versionFor(settings().scope()), preparedAt,
                         preparedAt,
                         preview.survey().source(preview.cluster()),
                         settings().scope(),
@@ -230,8 +229,7 @@ public final class BackupPlan {
             int leftovers = staged.clearAll();
             var manifest =
                     new BackupManifest(
-                            BackupManifest.VERSION,
-                            started,
+                            BackupManifest.versionFor(settings().scope()), started,
                             time.instant(),
                             source,
                             settings().scope(),

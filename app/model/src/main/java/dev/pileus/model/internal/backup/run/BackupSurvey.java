@@ -100,7 +100,7 @@ record BackupSurvey(
         if (new InternalCapabilities(server).exportSkipsVolumeFiles()) {
             new SkippedFiles(api, reads).omit(candidates, inventory);
         }
-        if (Capabilities.of(server).hasBuckets() && scope.names().isEmpty()) {
+        if (Capabilities.of(server).hasBuckets() && scope.takesWholeProjects()) {
             omitBuckets(api, inventory, reads);
         }
         return new BackupSurvey(

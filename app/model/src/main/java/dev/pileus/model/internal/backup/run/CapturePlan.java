@@ -224,7 +224,7 @@ final class CapturePlan {
     /// Reads the keys of an instance. A bad one is reported, and refuses the given candidates.
     private Optional<Consistency> optionsOf(Instance user, List<BackupCandidate> affected) {
         var base =
-                inventory.scope().includes(user.project(), user.name())
+                inventory.scope().includes(user)
                         ? options
                         : new Consistency(options.mode(), options.maxPauseSeconds(), "", "");
         try {

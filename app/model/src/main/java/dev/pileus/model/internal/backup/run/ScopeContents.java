@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
+import java.util.Set;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
@@ -125,8 +127,14 @@ record ScopeContents(
     }
 
     List<Instance> selectedInstances() {
-        return instances.stream().filter(one -> scope.includes(one.project(), one.name())).toList();
-    }
+return instances.stream().filter(one -> scope.includes(one) || mayBeTagged(one)).toList();
+}
+
+/// Incus lists the instances of an offline member without their keys. These count as selected,
+/// so that the backup is incomplete.
+private boolean mayBeTagged(Instance instance) {
+return !scope.tags().isEmpty() && scope.includesProject(instance.project()) && BackupCandidate.of(instance).isBare();
+}
 
     /// Returns the scope's instances and volumes, and the volumes attached to those instances.
     /// Leaves out a dependent volume, which the server puts into its instance's archive.
@@ -138,7 +146,7 @@ record ScopeContents(
             var users = attachments.getOrDefault(volume.label(), List.of());
             var inScope =
                     users.stream()
-                            .filter(one -> scope.includes(one.user().project(), one.user().name()))
+                            .filter(one -> scope.includes(one.user()))
                             .toList();
             boolean wanted =
                     scope.includes(volume.project(), volume.name())
@@ -159,7 +167,7 @@ record ScopeContents(
     /// Returns the volumes that the scope's projects share with the default project, and do not
     /// use.
     List<BackupCandidate> unusedSharedVolumes() {
-        if (!scope.names().isEmpty()) {
+        if (!scope.takesWholeProjects()) {
             return List.of();
         }
         var attached = attachments().keySet();
@@ -169,17 +177,17 @@ record ScopeContents(
                 .toList();
     }
 
-    /// Returns the projects and names of the scope that match nothing.
+    /// Returns the projects, names and tags of the scope that match nothing.
     List<String> unmatched() {
         var known = projects.stream().map(Project::name).toList();
-        var names =
-                Stream.concat(
-                                selectedInstances().stream().map(Instance::name),
-                                volumes.stream().map(BackupCandidate::name))
-                        .collect(Collectors.toSet());
+        var selected = selectedInstances();
+var found = new BackupScope(List.of(),
+Stream.concat(selected.stream().map(Instance::name), volumes.stream().map(BackupCandidate::name)).toList(),
+selected.stream().flatMap(one -> Tags.of(one).stream()).toList());
+var names = Set.copyOf(found.selectors());
         return Stream.concat(
                         scope.projects().stream().filter(one -> !known.contains(one)),
-                        scope.names().stream().filter(one -> !names.contains(one)))
+                        scope.selectors().stream().filter(one -> !names.contains(one)))
                 .toList();
     }
 

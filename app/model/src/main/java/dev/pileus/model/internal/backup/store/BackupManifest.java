@@ -24,7 +24,9 @@ public record BackupManifest(
         List<BackupItem> items,
         List<BackupOmission> omissions,
         List<BackupAttachment> attachments) {
-    public static final int VERSION = 1;
+    /// The newest format, which has added tags to the scope.
+public static final int VERSION = 2;
+
     public static final String FILE = "manifest.json";
 
     public BackupManifest {
@@ -49,7 +51,13 @@ public record BackupManifest(
         this(version, startedAt, finishedAt, cluster, scope, items, omissions, List.of());
     }
 
-    /// The cluster of which a backup was taken.
+    /// Returns the oldest format that holds a scope. A reader of format 1 would ignore tags, and
+/// take the backup for one of everything.
+public static int versionFor(BackupScope scope) {
+return scope.tags().isEmpty() ? 1 : VERSION;
+}
+
+/// The cluster of which a backup was taken.
     ///
     /// @param name the name of the connection
     /// @param certificate the fingerprint of the cluster's certificate

@@ -123,7 +123,7 @@ class RetentionTest {
                 folder.resolve(outside.id() + ".deleted"), Path.of(outside.location()));
         Files.writeString(
                 Path.of(write(folder, 4, "web").location()).resolve("manifest.json"),
-                "{\"version\":2}");
+                "{\"version\":3}");
         Files.writeString(
                 Path.of(write(folder, 5, "web").location()).resolve("manifest.json"), "{");
 
