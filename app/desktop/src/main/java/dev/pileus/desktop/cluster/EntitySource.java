@@ -1,5 +1,6 @@
 package dev.pileus.desktop.cluster;
 
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.api.Project;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.resource.ResourceView;
@@ -62,7 +63,17 @@ public final class EntitySource implements SearchSource {
     }
 
     /// A searchable entity, with the name that is matched and the detail text of its hit.
-    public record Thing(Subject entity, String name, String detail) {
+    ///
+/// @param config the expanded configuration of an instance, for its tags
+public record Thing(Subject entity, String name, String detail, Map<String, String> config) {
+public Thing(Subject entity, String name, String detail) {
+this(entity, name, detail, Map.of());
+}
+
+boolean hasTag(String tag) {
+return Tags.in(config).stream().anyMatch(tag::equalsIgnoreCase);
+}
+
         public Thing(Subject entity, String detail) {
             this(entity, entity.name(), detail);
         }
@@ -100,8 +111,12 @@ public final class EntitySource implements SearchSource {
         if (query.isEmpty()) {
             return Stream.empty();
         }
-        var scan = new Scan(query, messages);
-        things.apply(messages).forEach(scan::add);
+        var scan = new Scan(query.withoutTags(), messages);
+var found = things.apply(messages);
+for (var tag : query.tags()) {
+found = found.filter(thing -> thing.hasTag(tag));
+}
+found.forEach(scan::add);
         return scan.ranking.stream();
     }
 
@@ -116,8 +131,7 @@ public final class EntitySource implements SearchSource {
                 image.instances().stream()
                         .map(instance ->
                                 new Thing(
-                                        new Entity.Instance(instance.project(), instance.name()),
-                                        instance.location()));
+                                        new Entity.Instance(instance.project(), instance.name()), instance.name(), instance.location(), instance.expandedConfig()));
         var groups =
                 image.groups().stream()
                         .map(group ->

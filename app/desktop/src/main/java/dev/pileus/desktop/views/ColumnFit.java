@@ -40,10 +40,11 @@ final class ColumnFit {
     private final Map<TableColumn<?, ?>, Double> needed = new HashMap<>();
     private final Map<TableColumn<?, ?>, Double> chosen = new HashMap<>();
 
-    /// The columns that are hidden only for lack of space.
+    /// The columns that are hidden only for lack of space or of content.
     private final Set<TableColumn<?, ?>> displaced = new HashSet<>();
 
-    private boolean fitting;
+    private final Set<TableColumn<?, ?>> blank = new HashSet<>();
+private boolean fitting;
 
     /// Creates the fitting of a table.
     ///
@@ -95,7 +96,14 @@ final class ColumnFit {
         }
     }
 
-    /// Returns whether a column is shown, or would be in a wider table.
+    /// Hides a dispensable column while it has no content, unless the user has asked for it.
+void setBlank(TableColumn<?, ?> column, boolean isBlank) {
+if (isBlank ? blank.add(column) : blank.remove(column)) {
+fit();
+}
+}
+
+/// Returns whether a column is shown, or would be in a wider table.
     boolean isWanted(TableColumn<?, ?> column) {
         return column.isVisible() || displaced.contains(column);
     }
@@ -161,11 +169,11 @@ final class ColumnFit {
                                         && !view.getSortOrder().contains(column))
                         .sorted(
                                 Comparator.comparingInt(
-                                        column -> dispensable.indexOf(column.getId())))
+                                        column -> blank.contains(column) ? -1 : dispensable.indexOf(column.getId())))
                         .toList();
         displaced.clear();
         for (var column : candidates) {
-            if (spare < 0 && view.getWidth() > 0) {
+            if (blank.contains(column) || (spare < 0 && view.getWidth() > 0)) {
                 displaced.add(column);
                 spare += least(column);
             }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import java.util.Set;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Shell;
@@ -38,6 +39,7 @@ final class EntityTable<T> {
     private final FieldTexts<T> fields;
     private final Map<Column<T>, ValueColumn<EntityRow<T>, T>> columns = new LinkedHashMap<>();
     private final ColumnFit fit;
+private final Set<String> optional;
     private TableFilter filter = TableFilter.parse("");
     private List<EntityRow<T>> sorted = List.of();
     private boolean arranging;
@@ -55,6 +57,7 @@ final class EntityTable<T> {
         this.shell = shell;
         this.messages = messages;
         this.rows = new EntityRows<>(listing);
+this.optional = listing.hiddenWhileBlank();
         this.fields =
                 new FieldTexts<>(
                         listing.columns().stream()
@@ -73,6 +76,7 @@ final class EntityTable<T> {
             fit.choose(shown, state.width());
         }
         fit.install();
+view.setSkin(new ScrollingSkin<>(view));
         // Sorts in the event handler, not in a sort policy, after which TableView would compare
         // each selected row with every other.
         view.setOnSort(event -> {
@@ -100,7 +104,12 @@ final class EntityTable<T> {
             for (var column : columns.values()) {
                 column.makeRoom(rows.all().stream().map(row -> row.value().get()));
             }
-            // Starts from the previous order if only values have changed: metrics change every few
+            columns.forEach((column, shown) -> {
+if (optional.contains(column.id())) {
+fit.setBlank(shown, values.stream().allMatch(one -> column.raw().apply(one).isEmpty()));
+}
+});
+// Starts from the previous order if only values have changed: metrics change every few
             // seconds, and rows that are already in order are sorted in one pass.
             sort(change == EntityRows.Change.VALUES ? sorted : rows.all());
             arrange();

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import java.util.Set;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Content;
@@ -49,7 +50,12 @@ interface TableDefinition<T> {
                 .toList();
     }
 
-    /// Returns an example filter for the prompt of the filter field.
+    /// Returns the IDs of the dispensable columns that are hidden while no row has a value.
+default Set<String> hiddenWhileBlank() {
+return Set.of();
+}
+
+/// Returns an example filter for the prompt of the filter field.
     String filter();
 
     /// Returns a warning if this filter may miss matching rows, because the filtered values are not
