@@ -1,5 +1,7 @@
 package dev.pileus.desktop.instances;
 
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
@@ -115,6 +117,7 @@ public final class InstanceActions {
                         .on("Delete")
                         .dangerous());
         new ApartActions(context).offer();
+context.offer(Action.of("instance.tags", Phrase.of("tags.do"), MaterialDesignT.TAG_OUTLINE, entity -> !instances(entity).isEmpty(), this::editTags));
     }
 
     private Action one(String id, String word, Ikon icon, Consumer<InstanceKey> run) {
@@ -185,7 +188,12 @@ public final class InstanceActions {
                 .toList();
     }
 
-    private void delete(Subject entity) {
+    private void editTags(Subject entity) {
+context.<TagRequest>ask(done -> new TagWorkflow(context.tasks(), context.image(), instances(entity), done),
+(request, edit) -> context.plans().propose(Proposal.of(request).editedBy(edit)));
+}
+
+private void delete(Subject entity) {
         context.plans().propose(new InstanceRequest.Delete(keys(entity)));
     }
 

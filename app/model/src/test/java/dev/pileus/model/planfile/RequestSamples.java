@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
@@ -63,6 +64,7 @@ final class RequestSamples {
         all.add(certificate());
         all.add(balance());
         all.add(apart());
+all.add(tags());
         all.addAll(DataSamples.transfers(folder));
         all.addAll(DataSamples.backups(folder));
         return all;
@@ -96,7 +98,13 @@ final class RequestSamples {
         return samples;
     }
 
-    private static Sample apart() {
+    private static Sample tags() {
+var image = SamplePlans.image(SamplePlans.scene().running("m1", "tagged"));
+var request = new TagRequest(List.of(new InstanceKey("default", "tagged")), List.of("db"), List.of());
+return new Sample("tags", request, PlanFacts.of(image, ""), Set.of(), true);
+}
+
+private static Sample apart() {
         var image = SamplePlans.image(SamplePlans.scene().running("m1", "replica"));
         var request = new ApartRequest(List.of(new InstanceKey("default", "replica")), "db");
         return new Sample("apart", request, PlanFacts.of(image, ""), Set.of(), true);

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.wiring;
 
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.PruneRequest;
@@ -33,6 +34,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     ApartRequest.class,
                     BalanceRequest.class,
+TagRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
 
