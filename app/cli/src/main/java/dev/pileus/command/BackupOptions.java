@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +21,15 @@ final class BackupOptions {
             description = "only this project; may be repeated")
     List<String> projects = new ArrayList<>();
 
-    @Option(names = "--tag", paramLabel = "TAG", description = "only the instances with this tag at each run, and any NAME; may be repeated")
-List<String> tags = new ArrayList<>();
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            description =
+                    "only the instances with this tag at each run, and any NAME; may be repeated")
+    List<String> tags = new ArrayList<>();
 
-@Option(names = "--compression",
+    @Option(
+            names = "--compression",
             paramLabel = "gzip|zstd|xz|none",
             description = "default: gzip; only none for restic")
     String compression = "";
@@ -39,7 +44,8 @@ List<String> tags = new ArrayList<>();
     boolean isGiven() {
         return !projects.isEmpty()
                 || !compression.isEmpty()
-                || !names.isEmpty() || !tags.isEmpty()
+                || !names.isEmpty()
+                || !tags.isEmpty()
                 || !consistency.value().equals(Consistency.DEFAULT);
     }
 
@@ -53,11 +59,12 @@ List<String> tags = new ArrayList<>();
                     CommandFailure.USAGE);
         }
         for (var tag : tags) {
-if (!Tags.isName(tag)) {
-throw new CommandFailure(Phrase.of("tags.name.bad", tag), CommandFailure.USAGE);
-}
-}
-try { return new BackupSettings(
+            if (!Tags.isName(tag)) {
+                throw new CommandFailure(Phrase.of("tags.name.bad", tag), CommandFailure.USAGE);
+            }
+        }
+        try {
+            return new BackupSettings(
                     BackupLocationOptions.absolute(to, invocation),
                     new BackupScope(projects, names, tags),
                     compression,

@@ -3,13 +3,10 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,19 +37,29 @@ class BackupTagsIT {
             assertThat(whole.requireManifest().version()).isEqualTo(1);
             assertThat(first.requireManifest().version()).isEqualTo(2);
             assertThat(first.items()).map(BackupItem::name).containsExactly("db", "data");
-            assertThat(second.items()).map(BackupItem::name).containsExactly("db", "late", "web", "data");
+            assertThat(second.items())
+                    .map(BackupItem::name)
+                    .containsExactly("db", "late", "web", "data");
             assertThat(third.items()).map(BackupItem::name).containsExactly("db", "late", "data");
             assertThat(backups.pileus("backup", "list", "--from=" + backups.store()).out())
-                    .contains(whole.id(), second.id(), third.id(), "tag:gold").doesNotContain(first.id());
+                    .contains(whole.id(), second.id(), third.id(), "tag:gold")
+                    .doesNotContain(first.id());
 
             var nothing = backups.run("--tag=silver");
             assertThat(nothing.status()).isEqualTo(1);
             assertThat(nothing.toString()).contains("was found for: tag:silver");
             assertThat(backups.latest().id()).isEqualTo(third.id());
-            assertThat(backups.incomplete(backups.run("--tag=gold", "--tag=silver"))).containsExactly("unmatched tag:silver");
+            assertThat(backups.incomplete(backups.run("--tag=gold", "--tag=silver")))
+                    .containsExactly("unmatched tag:silver");
             assertThat(backups.run("--tag=").status()).isEqualTo(2);
 
-            var schedule = backups.pileus("backup", "schedule", "--connect=unix:" + cluster.socket("m1"), "--to=" + backups.store(), "--tag=gold");
+            var schedule =
+                    backups.pileus(
+                            "backup",
+                            "schedule",
+                            "--connect=unix:" + cluster.socket("m1"),
+                            "--to=" + backups.store(),
+                            "--tag=gold");
             assertThat(schedule.out()).as(schedule.toString()).contains("tag:gold");
         }
     }

@@ -24,8 +24,12 @@ class OciLaunchIT {
     @Test
     void launchesATypedImageAndKeepsTheLoginToItself() throws Exception {
         try (var registry = new OciRegistry(folder);
-                var cluster = IncusCluster.start(ClusterOptions.size(1).environment(registry.trustingEnvironment()));
-                var window = LiveConsole.on(cluster, settings, image -> image.pending().isEmpty())) {
+                var cluster =
+                        IncusCluster.start(
+                                ClusterOptions.size(1)
+                                        .environment(registry.trustingEnvironment()));
+                var window =
+                        LiveConsole.on(cluster, settings, image -> image.pending().isEmpty())) {
             registry.pushBusybox("team/app:1");
             window.imageRemotes.add(new ImageRemote("own", registry.address(), "oci", "", ""));
             window.run("instance.create");
@@ -45,7 +49,8 @@ class OciLaunchIT {
             window.click("#wizard-next");
 
             window.awaitNotice("Created app and started it.");
-            assertThat(cluster.client("config", "get", "app", "volatile.container.oci").strip()).isEqualTo("true");
+            assertThat(cluster.client("config", "get", "app", "volatile.container.oci").strip())
+                    .isEqualTo("true");
             assertThat(window.says(OciRegistry.PASSWORD)).isFalse();
         }
         try (var files = Files.walk(settings)) {

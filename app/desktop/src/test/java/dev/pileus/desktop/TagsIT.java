@@ -28,7 +28,7 @@ class TagsIT {
     private static final Entity WEB = new Entity.Instance("default", "web");
 
     @TempDir private Path settings;
-@TempDir private Path backups;
+    @TempDir private Path backups;
 
     @Test
     void addsRemovesAndFindsTags() throws Exception {
@@ -37,15 +37,18 @@ class TagsIT {
             cluster.launch("db", "m1", "-c", "user.tag.old=true");
             cluster.client("init", "--empty", "web");
             cluster.client("init", "--empty", "other", "-c", "user.tag.golden=true");
-            try (var window = LiveConsole.on(cluster, settings, image -> image.pending().isEmpty())) {
+            try (var window =
+                    LiveConsole.on(cluster, settings, image -> image.pending().isEmpty())) {
                 Desktop.act(() -> window.console().shell().views().show(View.Place.INSTANCES));
                 window.awaitSaid("lab (profile), old");
                 window.awaitSaid("Disk is blank where the pool does not measure");
 
                 edit(window);
 
-                assertThat(cluster.client("list", "user.tag.gold=true", "-cn", "-fcsv").lines()).containsExactly("db", "web");
-                assertThat(cluster.client("list", "user.tag.lab=true", "-cn", "-fcsv").lines()).hasSize(3);
+                assertThat(cluster.client("list", "user.tag.gold=true", "-cn", "-fcsv").lines())
+                        .containsExactly("db", "web");
+                assertThat(cluster.client("list", "user.tag.lab=true", "-cn", "-fcsv").lines())
+                        .hasSize(3);
                 assertThat(cluster.client("list", "user.tag.old=true", "-cn", "-fcsv")).isBlank();
                 find(window);
             }
@@ -66,7 +69,14 @@ class TagsIT {
         window.photograph("tags-plan");
         window.click("#plan-run");
         window.awaitNotice("Changed the tags of db, web.");
-        window.awaitImage("the tags", Duration.ofSeconds(60), image -> image.instances().stream().filter(one -> Tags.of(one).contains("gold")).count() == 2);
+        window.awaitImage(
+                "the tags",
+                Duration.ofSeconds(60),
+                image ->
+                        image.instances().stream()
+                                        .filter(one -> Tags.of(one).contains("gold"))
+                                        .count()
+                                == 2);
     }
 
     private void find(LiveConsole window) {
@@ -74,7 +84,9 @@ class TagsIT {
         window.awaitSaid("2 of 3");
         window.photograph("tags-table");
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
-        assertThat(FxThread.ask(() -> window.console().shell().search().find("tag:gold", english))).map(Search.SearchHit::title).containsExactly("db", "web");
+        assertThat(FxThread.ask(() -> window.console().shell().search().find("tag:gold", english)))
+                .map(Search.SearchHit::title)
+                .containsExactly("db", "web");
         window.run("backups.do.run");
         window.click("#backup-some");
         window.click("#backup-tag-gold");
@@ -82,6 +94,8 @@ class TagsIT {
         window.photograph("tags-backup");
         window.click("#wizard-next");
         window.awaitShown("the plan", () -> window.shows("#plan-run"));
-assertThat(String.join(" ", window.saidIn(".dialog"))).contains("db", "web").doesNotContain("default/other");
+        assertThat(String.join(" ", window.saidIn(".dialog-card")))
+                .contains("db", "web")
+                .doesNotContain("default/other");
     }
 }

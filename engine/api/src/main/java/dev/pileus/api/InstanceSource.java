@@ -151,11 +151,12 @@ public record InstanceSource(
                 "");
     }
 
-    /// Describes the source without the image secret and the login of a registry, so that it is safe to log.
+    /// Describes the source without the image secret and the login of a registry, so that it is
+    /// safe to log.
     @Override
     public String toString() {
         var address = server.replaceFirst("://.*@", "://");
-return "InstanceSource[" + type + " " + address + fingerprint + alias + source + "]";
+        return "InstanceSource[" + type + " " + address + fingerprint + alias + source + "]";
     }
 
     /// Returns whether a copy omits the snapshots.

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class OciRegistry implements AutoCloseable {
     public static final String PASSWORD = "hunter2";
     private static final String LOGIN = "tester:" + PASSWORD;
-    private static final String BCRYPT = "$2b$04$U9IWKObYJ0tULZZrSywV5uDSlJXpWqBINcWnFmJImmj/gXw0m.m9W";
+    private static final String BCRYPT =
+            "$2b$04$U9IWKObYJ0tULZZrSywV5uDSlJXpWqBINcWnFmJImmj/gXw0m.m9W";
 
     private final Path folder;
     private final IdentityFiles identity;
@@ -43,15 +44,20 @@ public final class OciRegistry implements AutoCloseable {
     public OciRegistry(Path folder) throws IOException {
         this.folder = folder;
         identity = IdentityFiles.in(folder);
-        identity.save(new ServerCertificates(InstantSource.system(), new SecureRandom()).create(List.of("registry"), Set.of("127.0.0.1")));
+        identity.save(
+                new ServerCertificates(InstantSource.system(), new SecureRandom())
+                        .create(List.of("registry"), Set.of("127.0.0.1")));
         Files.writeString(folder.resolve("logins"), "tester:" + BCRYPT);
-        var config = Files.writeString(folder.resolve("config.yml"),
-                """
-                version: 0.1
-                storage: {filesystem: {rootdirectory: "%1$s/blobs"}}
-                auth: {htpasswd: {realm: test, path: "%1$s/logins"}}
-                http: {addr: "%2$s", tls: {certificate: "%3$s", key: "%4$s"}}
-                """.formatted(folder, host, identity.certificate(), identity.key()));
+        var config =
+                Files.writeString(
+                        folder.resolve("config.yml"),
+                        """
+                        version: 0.1
+                        storage: {filesystem: {rootdirectory: "%1$s/blobs"}}
+                        auth: {htpasswd: {realm: test, path: "%1$s/logins"}}
+                        http: {addr: "%2$s", tls: {certificate: "%3$s", key: "%4$s"}}
+                        """
+                                .formatted(folder, host, identity.certificate(), identity.key()));
         registry = RunningCommand.start(Command.of("docker-registry", "serve", config.toString()));
     }
 
@@ -69,14 +75,36 @@ public final class OciRegistry implements AutoCloseable {
     public void pushBusybox(String reference) throws IOException {
         var image = folder.resolve("layout") + ":built";
         var tree = folder.resolve("tree");
-        Files.copy(Path.of("/bin/busybox"), Files.createDirectories(tree.resolve("bin")).resolve("busybox"));
+        Files.copy(
+                Path.of("/bin/busybox"),
+                Files.createDirectories(tree.resolve("bin")).resolve("busybox"));
         Command.of("umoci", "init", "--layout", folder.resolve("layout").toString()).output();
         Command.of("umoci", "new", "--image", image).output();
         Command.of("umoci", "insert", "--image", image, tree.toString(), "/").output();
-        Command.of("umoci", "config", "--image", image, "--config.entrypoint=/bin/busybox", "--config.cmd=sleep", "--config.cmd=3600").output();
+        Command.of(
+                        "umoci",
+                        "config",
+                        "--image",
+                        image,
+                        "--config.entrypoint=/bin/busybox",
+                        "--config.cmd=sleep",
+                        "--config.cmd=3600")
+                .output();
         registry.awaitOutput("listening on");
-        Command.of("skopeo", "--insecure-policy", "copy", "--dest-creds", LOGIN, "oci:" + image, "docker://" + host + "/" + reference)
-                .in(Map.of("HOME", folder.toString(), "SSL_CERT_FILE", identity.certificate().toString()))
+        Command.of(
+                        "skopeo",
+                        "--insecure-policy",
+                        "copy",
+                        "--dest-creds",
+                        LOGIN,
+                        "oci:" + image,
+                        "docker://" + host + "/" + reference)
+                .in(
+                        Map.of(
+                                "HOME",
+                                folder.toString(),
+                                "SSL_CERT_FILE",
+                                identity.certificate().toString()))
                 .output();
     }
 

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.model.internal.state.Tags;
 import dev.pileus.api.Project;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.resource.ResourceView;
@@ -11,6 +10,7 @@ import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -64,15 +64,15 @@ public final class EntitySource implements SearchSource {
 
     /// A searchable entity, with the name that is matched and the detail text of its hit.
     ///
-/// @param config the expanded configuration of an instance, for its tags
-public record Thing(Subject entity, String name, String detail, Map<String, String> config) {
-public Thing(Subject entity, String name, String detail) {
-this(entity, name, detail, Map.of());
-}
+    /// @param config the expanded configuration of an instance, for its tags
+    public record Thing(Subject entity, String name, String detail, Map<String, String> config) {
+        public Thing(Subject entity, String name, String detail) {
+            this(entity, name, detail, Map.of());
+        }
 
-boolean hasTag(String tag) {
-return Tags.in(config).stream().anyMatch(tag::equalsIgnoreCase);
-}
+        boolean hasTag(String tag) {
+            return Tags.in(config).stream().anyMatch(tag::equalsIgnoreCase);
+        }
 
         public Thing(Subject entity, String detail) {
             this(entity, entity.name(), detail);
@@ -112,11 +112,11 @@ return Tags.in(config).stream().anyMatch(tag::equalsIgnoreCase);
             return Stream.empty();
         }
         var scan = new Scan(query.withoutTags(), messages);
-var found = things.apply(messages);
-for (var tag : query.tags()) {
-found = found.filter(thing -> thing.hasTag(tag));
-}
-found.forEach(scan::add);
+        var found = things.apply(messages);
+        for (var tag : query.tags()) {
+            found = found.filter(thing -> thing.hasTag(tag));
+        }
+        found.forEach(scan::add);
         return scan.ranking.stream();
     }
 
@@ -131,7 +131,10 @@ found.forEach(scan::add);
                 image.instances().stream()
                         .map(instance ->
                                 new Thing(
-                                        new Entity.Instance(instance.project(), instance.name()), instance.name(), instance.location(), instance.expandedConfig()));
+                                        new Entity.Instance(instance.project(), instance.name()),
+                                        instance.name(),
+                                        instance.location(),
+                                        instance.expandedConfig()));
         var groups =
                 image.groups().stream()
                         .map(group ->

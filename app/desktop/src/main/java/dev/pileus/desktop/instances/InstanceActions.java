@@ -1,7 +1,5 @@
 package dev.pileus.desktop.instances;
 
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
-import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
@@ -16,6 +14,7 @@ import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.Entity;
@@ -33,6 +32,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /// The instance actions for menus, the inspector, the command palette and keyboard shortcuts.
 public final class InstanceActions {
@@ -117,7 +117,13 @@ public final class InstanceActions {
                         .on("Delete")
                         .dangerous());
         new ApartActions(context).offer();
-context.offer(Action.of("instance.tags", Phrase.of("tags.do"), MaterialDesignT.TAG_OUTLINE, entity -> !instances(entity).isEmpty(), this::editTags));
+        context.offer(
+                Action.of(
+                        "instance.tags",
+                        Phrase.of("tags.do"),
+                        MaterialDesignT.TAG_OUTLINE,
+                        entity -> !instances(entity).isEmpty(),
+                        this::editTags));
     }
 
     private Action one(String id, String word, Ikon icon, Consumer<InstanceKey> run) {
@@ -189,11 +195,12 @@ context.offer(Action.of("instance.tags", Phrase.of("tags.do"), MaterialDesignT.T
     }
 
     private void editTags(Subject entity) {
-context.<TagRequest>ask(done -> new TagWorkflow(context.tasks(), context.image(), instances(entity), done),
-(request, edit) -> context.plans().propose(Proposal.of(request).editedBy(edit)));
-}
+        context.<TagRequest>ask(
+                done -> new TagWorkflow(context.tasks(), context.image(), instances(entity), done),
+                (request, edit) -> context.plans().propose(Proposal.of(request).editedBy(edit)));
+    }
 
-private void delete(Subject entity) {
+    private void delete(Subject entity) {
         context.plans().propose(new InstanceRequest.Delete(keys(entity)));
     }
 

@@ -30,8 +30,20 @@ final class TagWorkflow extends FormWorkflow {
     private final List<InstanceKey> instances;
     private final Consumer<TagRequest> finished;
 
-    TagWorkflow(Tasks tasks, ClusterImage image, List<Instance> selected, Consumer<TagRequest> finished) {
-        super(tasks, Phrase.of("tags.plan.title", Phrase.firstOf(selected.stream().map(one -> InstanceKey.of(one).title()).toList(), 3, ", ")), Phrase.of("wizard.plan"));
+    TagWorkflow(
+            Tasks tasks,
+            ClusterImage image,
+            List<Instance> selected,
+            Consumer<TagRequest> finished) {
+        super(
+                tasks,
+                Phrase.of(
+                        "tags.plan.title",
+                        Phrase.firstOf(
+                                selected.stream().map(one -> InstanceKey.of(one).title()).toList(),
+                                3,
+                                ", ")),
+                Phrase.of("wizard.plan"));
         this.instances = selected.stream().map(InstanceKey::of).toList();
         this.finished = finished;
         for (var instance : selected) {
@@ -39,19 +51,23 @@ final class TagWorkflow extends FormWorkflow {
                 if (Tags.isOwn(instance, tag)) {
                     removed.put(tag, new SimpleBooleanProperty());
                 }
-                TagRequest.profilesWith(tag, instance, image).forEach(profile -> inherited.add(Phrase.of("tags.profile", tag, profile)));
+                TagRequest.profilesWith(tag, instance, image)
+                        .forEach(profile -> inherited.add(Phrase.of("tags.profile", tag, profile)));
             }
         }
         watch(List.of(inputs()));
     }
 
     private ObservableValue<?>[] inputs() {
-        return Stream.concat(Stream.of(added), removed.values().stream()).toArray(ObservableValue<?>[]::new);
+        return Stream.concat(Stream.of(added), removed.values().stream())
+                .toArray(ObservableValue<?>[]::new);
     }
 
     @Override
     protected void fill(Form form) {
-        form.section(Phrase.of("tags.add")).text("tags-add", added, Phrase.of("tags.add.prompt")).fault(() -> request().problem(), inputs());
+        form.section(Phrase.of("tags.add"))
+                .text("tags-add", added, Phrase.of("tags.add.prompt"))
+                .fault(() -> request().problem(), inputs());
         if (!removed.isEmpty()) {
             form.section(Phrase.of("tags.remove")).ticks("tags-remove", removed);
         }
@@ -66,7 +82,8 @@ final class TagWorkflow extends FormWorkflow {
     @Override
     protected boolean isComplete() {
         var request = request();
-        return request.problem().isEmpty() && !(request.added().isEmpty() && request.removed().isEmpty());
+        return request.problem().isEmpty()
+                && !(request.added().isEmpty() && request.removed().isEmpty());
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 /// A search query as lower-case words, all of which must occur in a matching text.
 public record SearchQuery(List<String> words) {
     private static final String TAG = "tag:";
-private static final int WHOLE = 0;
+    private static final int WHOLE = 0;
     private static final int START = 1;
     private static final int START_OF_WORD = 2;
     private static final int INSIDE = 3;
@@ -31,15 +31,18 @@ private static final int WHOLE = 0;
     }
 
     /// Returns the names in the words `tag:NAME`.
-public List<String> tags() {
-return words.stream().filter(word -> word.startsWith(TAG)).map(word -> word.substring(TAG.length())).toList();
-}
+    public List<String> tags() {
+        return words.stream()
+                .filter(word -> word.startsWith(TAG))
+                .map(word -> word.substring(TAG.length()))
+                .toList();
+    }
 
-public SearchQuery withoutTags() {
-return new SearchQuery(words.stream().filter(word -> !word.startsWith(TAG)).toList());
-}
+    public SearchQuery withoutTags() {
+        return new SearchQuery(words.stream().filter(word -> !word.startsWith(TAG)).toList());
+    }
 
-/// Scores a text; lower is better. Each word adds 0 for an exact match, 1 for a prefix, 2 for
+    /// Scores a text; lower is better. Each word adds 0 for an exact match, 1 for a prefix, 2 for
     /// the start of a later word and 3 for any other position. Empty if a word does not occur.
     public OptionalInt distance(String text) {
         var lower = text.toLowerCase(Locale.ROOT);

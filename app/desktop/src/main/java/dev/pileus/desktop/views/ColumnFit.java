@@ -44,7 +44,7 @@ final class ColumnFit {
     private final Set<TableColumn<?, ?>> displaced = new HashSet<>();
 
     private final Set<TableColumn<?, ?>> blank = new HashSet<>();
-private boolean fitting;
+    private boolean fitting;
 
     /// Creates the fitting of a table.
     ///
@@ -97,13 +97,13 @@ private boolean fitting;
     }
 
     /// Hides a dispensable column while it has no content, unless the user has asked for it.
-void setBlank(TableColumn<?, ?> column, boolean isBlank) {
-if (isBlank ? blank.add(column) : blank.remove(column)) {
-fit();
-}
-}
+    void setBlank(TableColumn<?, ?> column, boolean isBlank) {
+        if (isBlank ? blank.add(column) : blank.remove(column)) {
+            fit();
+        }
+    }
 
-/// Returns whether a column is shown, or would be in a wider table.
+    /// Returns whether a column is shown, or would be in a wider table.
     boolean isWanted(TableColumn<?, ?> column) {
         return column.isVisible() || displaced.contains(column);
     }
@@ -168,8 +168,10 @@ fit();
                                 !chosen.containsKey(column)
                                         && !view.getSortOrder().contains(column))
                         .sorted(
-                                Comparator.comparingInt(
-                                        column -> blank.contains(column) ? -1 : dispensable.indexOf(column.getId())))
+                                Comparator.comparingInt(column ->
+                                        blank.contains(column)
+                                                ? -1
+                                                : dispensable.indexOf(column.getId())))
                         .toList();
         displaced.clear();
         for (var column : candidates) {

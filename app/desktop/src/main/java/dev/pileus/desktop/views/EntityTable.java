@@ -1,6 +1,5 @@
 package dev.pileus.desktop.views;
 
-import java.util.Set;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Shell;
@@ -18,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.collections.ListChangeListener;
@@ -39,7 +39,7 @@ final class EntityTable<T> {
     private final FieldTexts<T> fields;
     private final Map<Column<T>, ValueColumn<EntityRow<T>, T>> columns = new LinkedHashMap<>();
     private final ColumnFit fit;
-private final Set<String> optional;
+    private final Set<String> optional;
     private TableFilter filter = TableFilter.parse("");
     private List<EntityRow<T>> sorted = List.of();
     private boolean arranging;
@@ -57,7 +57,7 @@ private final Set<String> optional;
         this.shell = shell;
         this.messages = messages;
         this.rows = new EntityRows<>(listing);
-this.optional = listing.hiddenWhileBlank();
+        this.optional = listing.hiddenWhileBlank();
         this.fields =
                 new FieldTexts<>(
                         listing.columns().stream()
@@ -76,7 +76,7 @@ this.optional = listing.hiddenWhileBlank();
             fit.choose(shown, state.width());
         }
         fit.install();
-view.setSkin(new ScrollingSkin<>(view));
+        view.setSkin(new ScrollingSkin<>(view));
         // Sorts in the event handler, not in a sort policy, after which TableView would compare
         // each selected row with every other.
         view.setOnSort(event -> {
@@ -105,11 +105,13 @@ view.setSkin(new ScrollingSkin<>(view));
                 column.makeRoom(rows.all().stream().map(row -> row.value().get()));
             }
             columns.forEach((column, shown) -> {
-if (optional.contains(column.id())) {
-fit.setBlank(shown, values.stream().allMatch(one -> column.raw().apply(one).isEmpty()));
-}
-});
-// Starts from the previous order if only values have changed: metrics change every few
+                if (optional.contains(column.id())) {
+                    fit.setBlank(
+                            shown,
+                            values.stream().allMatch(one -> column.raw().apply(one).isEmpty()));
+                }
+            });
+            // Starts from the previous order if only values have changed: metrics change every few
             // seconds, and rows that are already in order are sorted in one pass.
             sort(change == EntityRows.Change.VALUES ? sorted : rows.all());
             arrange();

@@ -1,19 +1,19 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.desktop.cluster.ShownCluster;
-import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.shell.Content;
-import dev.pileus.model.internal.state.Tags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Server;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.cluster.InstanceStates;
+import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.figures.UsageSample;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.status.MobilityTexts;
@@ -50,7 +50,9 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     record Row(
             Instance instance,
             List<String> ipv4,
-            List<String> ipv6, List<String> tags, boolean silent,
+            List<String> ipv6,
+            List<String> tags,
+            boolean silent,
             Phrase mobility,
             Optional<UsageSample> usage) {
         /// Returns the sum of the given usage metrics; empty if one of them is unknown.
@@ -66,16 +68,24 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
         }
 
         Phrase tagText() {
-return new Phrase.Joined(", ", tags.stream().map(tag -> Tags.isOwn(instance, tag) ? Phrase.verbatim(tag) : Phrase.of("tags.inherited", tag)).toList());
-}
+            return new Phrase.Joined(
+                    ", ",
+                    tags.stream()
+                            .map(tag ->
+                                    Tags.isOwn(instance, tag)
+                                            ? Phrase.verbatim(tag)
+                                            : Phrase.of("tags.inherited", tag))
+                            .toList());
+        }
 
-/// Creates a row with the instance's addresses and usage, and drops the rest of its runtime
+        /// Creates a row with the instance's addresses and usage, and drops the rest of its runtime
         /// state.
         static Row of(Instance instance, boolean silent, Phrase mobility, UsageLog usage) {
             return new Row(
                     instance.state() == null ? instance : instance.withState(null),
                     InstanceAddresses.ipv4(instance),
-                    InstanceAddresses.ipv6(instance), Tags.of(instance),
+                    InstanceAddresses.ipv6(instance),
+                    Tags.of(instance),
                     silent,
                     mobility,
                     instance.state() == null
@@ -169,24 +179,27 @@ return new Phrase.Joined(", ", tags.stream().map(tag -> Tags.isOwn(instance, tag
                                                 row.instance().setting(SnapshotSettings.SCHEDULE)),
                                 row -> row.instance().setting(SnapshotSettings.SCHEDULE))
                         .spare(),
-                Column.word("tags", row -> row.tags().isEmpty() ? Phrase.verbatim("") : row.tagText(), row -> String.join("\n", row.tags())),
-Column.word("moves", Row::mobility, _ -> ""));
+                Column.word(
+                        "tags",
+                        row -> row.tags().isEmpty() ? Phrase.verbatim("") : row.tagText(),
+                        row -> String.join("\n", row.tags())),
+                Column.word("moves", Row::mobility, _ -> ""));
     }
 
     @Override
     public List<String> dispensable() {
         return List.of("network", "disk", "cpu", "memory", "ipv4", "moves", "tags");
-}
+    }
 
-@Override
-public Set<String> hiddenWhileBlank() {
-return Set.of("tags");
-}
+    @Override
+    public Set<String> hiddenWhileBlank() {
+        return Set.of("tags");
+    }
 
-@Override
-public Optional<Content> footer(Shell shell, ShownCluster cluster) {
-return Optional.of(new UnreportedUsage(cluster.states().image()));
-}
+    @Override
+    public Optional<Content> footer(Shell shell, ShownCluster cluster) {
+        return Optional.of(new UnreportedUsage(cluster.states().image()));
+    }
 
     @Override
     public String filter() {

@@ -291,8 +291,8 @@ final class TableController<T> {
                 var field = found.group(2) == null ? "" : found.group(2);
                 if (!value.isEmpty()) {
                     // A tag matches as a whole, as in a backup: each is a line of the field's text.
-var text = lower(field).equals("tag") ? "\n" + value + "\n" : value;
-tokens.add(new Token(found.group(1).isEmpty(), lower(field), lower(text)));
+                    var text = lower(field).equals("tag") ? "\n" + value + "\n" : value;
+                    tokens.add(new Token(found.group(1).isEmpty(), lower(field), lower(text)));
                 }
             }
             return new TableFilter(tokens);

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.views;
 
-import java.util.Set;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.shell.Content;
@@ -15,6 +14,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.kordamp.ikonli.Ikon;
 
 /// Defines the table view for one kind of entity.
@@ -51,11 +51,11 @@ interface TableDefinition<T> {
     }
 
     /// Returns the IDs of the dispensable columns that are hidden while no row has a value.
-default Set<String> hiddenWhileBlank() {
-return Set.of();
-}
+    default Set<String> hiddenWhileBlank() {
+        return Set.of();
+    }
 
-/// Returns an example filter for the prompt of the filter field.
+    /// Returns an example filter for the prompt of the filter field.
     String filter();
 
     /// Returns a warning if this filter may miss matching rows, because the filtered values are not

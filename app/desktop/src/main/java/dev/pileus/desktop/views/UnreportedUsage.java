@@ -21,12 +21,16 @@ record UnreportedUsage(ObservableValue<ClusterImage> image) implements Content {
     public Node open(Messages messages, Lifetime lifetime) {
         var note = Widgets.paragraph("", "quiet-text");
         note.setId("usage-unreported");
-        Runnable show = () -> {
-            if (note.getScene() != null) {
-                note.setText(reasons(image.getValue().instances()).stream().map(messages::text).collect(Collectors.joining("\n")));
-            }
-            Widgets.show(note, !note.getText().isEmpty());
-        };
+        Runnable show =
+                () -> {
+                    if (note.getScene() != null) {
+                        note.setText(
+                                reasons(image.getValue().instances()).stream()
+                                        .map(messages::text)
+                                        .collect(Collectors.joining("\n")));
+                    }
+                    Widgets.show(note, !note.getText().isEmpty());
+                };
         lifetime.follow(image, _ -> show.run());
         lifetime.follow(note.sceneProperty(), _ -> show.run());
         return note;
@@ -41,10 +45,13 @@ record UnreportedUsage(ObservableValue<ClusterImage> image) implements Content {
                 continue;
             }
             if (state.cpu().usage() <= 0 || state.memory().usage() <= 0) {
-                keys.add(instance.isVirtualMachine() ? "views.unreported.machine" : "views.unreported.container");
+                keys.add(
+                        instance.isVirtualMachine()
+                                ? "views.unreported.machine"
+                                : "views.unreported.container");
             }
             var root = state.disk().get("root");
-if (root == null || root.usage() <= 0) {
+            if (root == null || root.usage() <= 0) {
                 keys.add("views.unreported.disk");
             }
             if (state.network().values().stream().allMatch(one -> one.type().equals("loopback"))) {

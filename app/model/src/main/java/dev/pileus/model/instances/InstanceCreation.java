@@ -1,6 +1,5 @@
 package dev.pileus.model.instances;
 
-import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -14,6 +13,7 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.images.ImageRemotes;
+import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.model.internal.instances.InstanceNameRule;
 import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.internal.readback.Expecting;
@@ -207,12 +207,16 @@ public record InstanceCreation(
         @Override
         public void run(ServerApi server) {
             if (wanted.source().protocol().equals(OciImages.PROTOCOL)) {
-var refusal = OciImages.refusal(server.server().get(), wanted.type().equals(Instance.VIRTUAL_MACHINE));
-if (refusal.isPresent()) {
-throw new FailedException(refusal.get());
-}
-}
-OperationWaiter.finish(server, server.instances().create(project, wanted, target), TIMEOUT);
+                var refusal =
+                        OciImages.refusal(
+                                server.server().get(),
+                                wanted.type().equals(Instance.VIRTUAL_MACHINE));
+                if (refusal.isPresent()) {
+                    throw new FailedException(refusal.get());
+                }
+            }
+            OperationWaiter.finish(
+                    server, server.instances().create(project, wanted, target), TIMEOUT);
         }
 
         @Override

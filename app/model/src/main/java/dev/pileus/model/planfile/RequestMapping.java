@@ -1,7 +1,7 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.planning.OmittedIfEmpty;
 import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.model.internal.planning.OmittedIfEmpty;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
@@ -90,9 +90,10 @@ final class RequestMapping {
                 var map = new LinkedHashMap<String, @Nullable Object>();
                 for (var component : raw.getRecordComponents()) {
                     var entry = write(valueOf(component, part), component.getGenericType());
-if (!(component.isAnnotationPresent(OmittedIfEmpty.class) && List.of().equals(entry))) {
-map.put(key(component), entry);
-}
+                    if (!(component.isAnnotationPresent(OmittedIfEmpty.class)
+                            && List.of().equals(entry))) {
+                        map.put(key(component), entry);
+                    }
                 }
                 yield map;
             }

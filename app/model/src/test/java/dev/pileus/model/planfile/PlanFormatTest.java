@@ -1,6 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.client.remotes.internal.ImageRemote;
 import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
 import static dev.pileus.model.planfile.SamplePlans.EVACUATE;
 import static dev.pileus.model.planfile.SamplePlans.image;
@@ -13,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.internal.wiring.Requests;
@@ -47,12 +47,14 @@ class PlanFormatTest {
         text = PlanFormat.text(plan);
     }
 
-@Test
-void refusesToSaveTheLoginOfARegistry() {
-var source = new ImageRemote("own", "https://me:hunter2@oci.invalid", "oci", "", "").source("app:1");
+    @Test
+    void refusesToSaveTheLoginOfARegistry() {
+        var source =
+                new ImageRemote("own", "https://me:hunter2@oci.invalid", "oci", "", "")
+                        .source("app:1");
 
-assertThat(RequestSecrets.find(source)).contains("server");
-}
+        assertThat(RequestSecrets.find(source)).contains("server");
+    }
 
     @Test
     void readsWhatItWrote() throws Exception {

@@ -1,11 +1,11 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.backup.store.BackupScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.store.Entity;
@@ -53,13 +53,16 @@ class RequestMappingTest {
                 .isEqualTo(request);
     }
 
-@Test
-void writesTheTagsOfABackupOnlyIfItHasAny() {
-var tagged = new BackupScope(List.of(), List.of(), List.of("db"));
+    @Test
+    void writesTheTagsOfABackupOnlyIfItHasAny() {
+        var tagged = new BackupScope(List.of(), List.of(), List.of("db"));
 
-assertThat(RequestMapping.write(tagged, BackupScope.class)).isEqualTo(Map.of("projects", List.of(), "names", List.of(), "tags", List.of("db")));
-assertThat(RequestMapping.write(BackupScope.EVERYTHING, BackupScope.class)).isEqualTo(Map.of("projects", List.of(), "names", List.of()));
-}
+        assertThat(RequestMapping.write(tagged, BackupScope.class))
+                .isEqualTo(
+                        Map.of("projects", List.of(), "names", List.of(), "tags", List.of("db")));
+        assertThat(RequestMapping.write(BackupScope.EVERYTHING, BackupScope.class))
+                .isEqualTo(Map.of("projects", List.of(), "names", List.of()));
+    }
 
     /// Saved files use these names. Renaming a request, a component or a constant needs a new
     /// format version; add the names of a new one to the list.

@@ -1,11 +1,11 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.wiring.Contexts;
@@ -64,7 +64,7 @@ final class RequestSamples {
         all.add(certificate());
         all.add(balance());
         all.add(apart());
-all.add(tags());
+        all.add(tags());
         all.addAll(DataSamples.transfers(folder));
         all.addAll(DataSamples.backups(folder));
         return all;
@@ -99,12 +99,14 @@ all.add(tags());
     }
 
     private static Sample tags() {
-var image = SamplePlans.image(SamplePlans.scene().running("m1", "tagged"));
-var request = new TagRequest(List.of(new InstanceKey("default", "tagged")), List.of("db"), List.of());
-return new Sample("tags", request, PlanFacts.of(image, ""), Set.of(), true);
-}
+        var image = SamplePlans.image(SamplePlans.scene().running("m1", "tagged"));
+        var request =
+                new TagRequest(
+                        List.of(new InstanceKey("default", "tagged")), List.of("db"), List.of());
+        return new Sample("tags", request, PlanFacts.of(image, ""), Set.of(), true);
+    }
 
-private static Sample apart() {
+    private static Sample apart() {
         var image = SamplePlans.image(SamplePlans.scene().running("m1", "replica"));
         var request = new ApartRequest(List.of(new InstanceKey("default", "replica")), "db");
         return new Sample("apart", request, PlanFacts.of(image, ""), Set.of(), true);

@@ -33,12 +33,12 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
     }
 
     /// Returns the OCI registries in the configuration of `incus`. An address may hold a login.
-/// Blocks on file I/O, and skips files that cannot be read.
-public static List<ImageRemote> registriesIn(ClientEnvironment surroundings) {
-return new RemoteFinder(StockClient.INCUS, surroundings).findRegistries().toList();
-}
+    /// Blocks on file I/O, and skips files that cannot be read.
+    public static List<ImageRemote> registriesIn(ClientEnvironment surroundings) {
+        return new RemoteFinder(StockClient.INCUS, surroundings).findRegistries().toList();
+    }
 
-/// Returns the remote with this name, preferring that of `incus` if there are several.
+    /// Returns the remote with this name, preferring that of `incus` if there are several.
     public Optional<Remote> named(String name) {
         return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();
     }

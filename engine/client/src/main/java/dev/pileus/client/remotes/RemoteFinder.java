@@ -1,6 +1,5 @@
 package dev.pileus.client.remotes;
 
-import java.util.regex.Pattern;
 import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.FileNames;
 import dev.pileus.client.Endpoint;
@@ -22,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds the remotes of one stock client.
@@ -33,9 +33,13 @@ final class RemoteFinder {
     private static final Set<String> PROTOCOLS = Set.of("", "incus", "lxd");
 
     /// Matches only addresses that a server can parse, since its error would quote the login.
-private static final Pattern REGISTRY = Pattern.compile("https://(LOGIN*+:LOGIN++@)?([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d+)?(/[\\w./-]*)?".replace("LOGIN", "(?:[\\w.~!$&'()*+,;=-]|%\\p{XDigit}{2})"));
+    private static final Pattern REGISTRY =
+            Pattern.compile(
+                    "https://(LOGIN*+:LOGIN++@)?([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d+)?(/[\\w./-]*)?"
+                            .replace("LOGIN", "(?:[\\w.~!$&'()*+,;=-]|%\\p{XDigit}{2})"));
 
-private final StockClient client; private final ClientEnvironment surroundings;
+    private final StockClient client;
+    private final ClientEnvironment surroundings;
     private final Locations locations;
     private final List<Remote> remotes = new ArrayList<>();
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -65,14 +69,20 @@ private final StockClient client; private final ClientEnvironment surroundings;
     }
 
     Stream<ImageRemote> findRegistries() {
-return files().stream()
-.flatMap(file -> file.remotes().entrySet().stream())
-.filter(one -> "oci".equals(one.getValue().get("protocol")))
-.map(one -> new ImageRemote(one.getKey(), one.getValue().getOrDefault("addr", "").strip(), "oci", "", ""))
-.filter(one -> REGISTRY.matcher(one.url()).matches());
-}
+        return files().stream()
+                .flatMap(file -> file.remotes().entrySet().stream())
+                .filter(one -> "oci".equals(one.getValue().get("protocol")))
+                .map(one ->
+                        new ImageRemote(
+                                one.getKey(),
+                                one.getValue().getOrDefault("addr", "").strip(),
+                                "oci",
+                                "",
+                                ""))
+                .filter(one -> REGISTRY.matcher(one.url()).matches());
+    }
 
-/// Leaves out OCI registries, and addresses with a password, which plans would show.
+    /// Leaves out OCI registries, and addresses with a password, which plans would show.
     private Optional<ImageRemote> imageRemote(
             ConfigFile file, String name, Map<String, String> keys) {
         var protocol = keys.getOrDefault("protocol", "");

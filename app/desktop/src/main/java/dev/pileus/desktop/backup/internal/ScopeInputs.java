@@ -1,11 +1,11 @@
 package dev.pileus.desktop.backup.internal;
 
-import java.util.Collection;
-import dev.pileus.model.internal.state.Tags;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class ScopeInputs {
     private final ObjectProperty<Boolean> narrowed = new SimpleObjectProperty<>();
     private final Map<String, BooleanProperty> projects = new TreeMap<>();
     private final Map<String, BooleanProperty> tags = new TreeMap<>();
-private final StringProperty names = new SimpleStringProperty();
+    private final StringProperty names = new SimpleStringProperty();
 
     ScopeInputs(BackupScope initial, ClusterImage image) {
         narrowed.set(!initial.isEverything());
@@ -34,12 +34,15 @@ private final StringProperty names = new SimpleStringProperty();
                 .projects()
                 .forEach(one -> projects.put(one.name(), new SimpleBooleanProperty()));
         initial.projects().forEach(name -> projects.put(name, new SimpleBooleanProperty(true)));
-image.instances().stream().flatMap(one -> Tags.of(one).stream()).forEach(tag -> tags.computeIfAbsent(tag, _ -> new SimpleBooleanProperty()));
-initial.tags().forEach(tag -> tags.put(tag, new SimpleBooleanProperty(true)));
-}
+        image.instances().stream()
+                .flatMap(one -> Tags.of(one).stream())
+                .forEach(tag -> tags.computeIfAbsent(tag, _ -> new SimpleBooleanProperty()));
+        initial.tags().forEach(tag -> tags.put(tag, new SimpleBooleanProperty(true)));
+    }
 
     List<Observable> inputs() {
-        return Stream.of(List.of(narrowed, names), projects.values(), tags.values()).<Observable>flatMap(Collection::stream)
+        return Stream.of(List.of(narrowed, names), projects.values(), tags.values())
+                .<Observable>flatMap(Collection::stream)
                 .toList();
     }
 
@@ -67,9 +70,11 @@ initial.tags().forEach(tag -> tags.put(tag, new SimpleBooleanProperty(true)));
                         .section(Phrase.of("backups.scope.names"))
                         .text("backup-names", names, Phrase.of("backups.scope.names.prompt"));
         if (!tags.isEmpty()) {
-some.section(Phrase.of("views.column.tags")).ticks("backup-tag", tags).note(Phrase.of("tags.backup"));
-}
-form.section(Phrase.of("backups.scope"))
+            some.section(Phrase.of("views.column.tags"))
+                    .ticks("backup-tag", tags)
+                    .note(Phrase.of("tags.backup"));
+        }
+        form.section(Phrase.of("backups.scope"))
                 .choice(
                         narrowed,
                         List.of(

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.images.internal;
 
-import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
@@ -11,6 +10,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.internal.images.LocalImages;
+import dev.pileus.model.internal.images.OciImages;
 import dev.pileus.model.internal.images.RemoteCatalog.Offer;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -59,12 +59,14 @@ public final class ImageInputs {
     public record Needs(
             ObservableValue<String> project,
             ObservableValue<Boolean> machine,
-            ObservableValue<List<String>> architectures, boolean isNew) {
+            ObservableValue<List<String>> architectures,
+            boolean isNew) {
         public static Needs of(Instance instance) {
             return new Needs(
                     new SimpleStringProperty(instance.project()),
                     new SimpleBooleanProperty(instance.isVirtualMachine()),
-                    new SimpleObjectProperty<>(List.of(instance.architecture())), false);
+                    new SimpleObjectProperty<>(List.of(instance.architecture())),
+                    false);
         }
     }
 
@@ -84,16 +86,18 @@ public final class ImageInputs {
         if (!named.equals(remote)) {
             remote = named;
             named.filter(one -> !isRegistry(one)).map(catalogs::open).ifPresent(reading::bind);
-}
-}
+        }
+    }
 
-private static boolean isRegistry(ImageRemote remote) {
-return remote.protocol().equals(OciImages.PROTOCOL);
-}
+    private static boolean isRegistry(ImageRemote remote) {
+        return remote.protocol().equals(OciImages.PROTOCOL);
+    }
 
-private Optional<Phrase> registryRefusal() {
-return needs.isNew() ? OciImages.refusal(cluster.server(), needs.machine().getValue()) : Optional.of(Phrase.of("catalog.oci.rebuild"));
-}
+    private Optional<Phrase> registryRefusal() {
+        return needs.isNew()
+                ? OciImages.refusal(cluster.server(), needs.machine().getValue())
+                : Optional.of(Phrase.of("catalog.oci.rebuild"));
+    }
 
     /// Returns the values on which [#source] and [#isComplete] depend.
     public Stream<ObservableValue<?>> inputs() {
@@ -139,10 +143,10 @@ return needs.isNew() ? OciImages.refusal(cluster.server(), needs.machine().getVa
         menu.setId("image-browse");
         menu.setMinWidth(Region.USE_PREF_SIZE);
         boolean registries = needs.isNew() && OciImages.areSupported(cluster.server());
-for (var one : remotes.get().all()) {
-if (isRegistry(one) && !registries) {
-continue;
-}
+        for (var one : remotes.get().all()) {
+            if (isRegistry(one) && !registries) {
+                continue;
+            }
             var item = new MenuItem(one.name() + ":");
             item.setId("image-remote-" + one.name());
             item.setMnemonicParsing(false);
@@ -190,7 +194,8 @@ continue;
 
     private List<Offer> matches() {
         var words = name();
-        return remote.filter(one -> !isRegistry(one)).isPresent() && reading.get() instanceof Reading.Read(var catalog, _)
+        return remote.filter(one -> !isRegistry(one)).isPresent()
+                        && reading.get() instanceof Reading.Read(var catalog, _)
                 ? catalog
                         .offers(
                                 cluster,
@@ -208,7 +213,9 @@ continue;
 
     private Note note() {
         if (remote.isPresent()) {
-            return isRegistry(remote.get()) ? registryNote(remote.get()) : catalogNote(remote.get());
+            return isRegistry(remote.get())
+                    ? registryNote(remote.get())
+                    : catalogNote(remote.get());
         }
         if (typed().isEmpty() || local().named(typed()).isPresent()) {
             return Note.neutral("instances.image.note");
@@ -219,11 +226,15 @@ continue;
     }
 
     private Note registryNote(ImageRemote named) {
-return registryRefusal().map(why -> new Note(Tone.DANGER, why)).orElse(
-OciImages.isReference(name()) ? Note.neutral("catalog.chosen", OciImages.hideLogin(named.url())) : Note.neutral("catalog.oci.type", named.name()));
-}
+        return registryRefusal()
+                .map(why -> new Note(Tone.DANGER, why))
+                .orElse(
+                        OciImages.isReference(name())
+                                ? Note.neutral("catalog.chosen", OciImages.hideLogin(named.url()))
+                                : Note.neutral("catalog.oci.type", named.name()));
+    }
 
-private Note catalogNote(ImageRemote named) {
+    private Note catalogNote(ImageRemote named) {
         int found = matches().size();
         return switch (reading.get()) {
             case Reading.Pending _ -> Note.neutral("catalog.reading", named.url());
@@ -260,9 +271,9 @@ private Note catalogNote(ImageRemote named) {
     /// Returns whether the text can be an image's name, rather than words of a search. The server
     /// may know a name that the catalog lacks, such as the fingerprint of an older build.
     public boolean isComplete() {
-if (remote.filter(ImageInputs::isRegistry).isPresent()) {
-return registryRefusal().isEmpty() && OciImages.isReference(name());
-}
+        if (remote.filter(ImageInputs::isRegistry).isPresent()) {
+            return registryRefusal().isEmpty() && OciImages.isReference(name());
+        }
         return !name().isEmpty()
                 && (remote.isEmpty()
                         || offer().isPresent()

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.internal.ImageRemote;
@@ -13,6 +12,7 @@ import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.internal.fleet.RunningSandbox;
+import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;

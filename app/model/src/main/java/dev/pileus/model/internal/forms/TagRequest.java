@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Adds tags to instances, and removes tags of their own.
-public record TagRequest(List<InstanceKey> instances, List<String> added, List<String> removed) implements PlanRequest {
+public record TagRequest(List<InstanceKey> instances, List<String> added, List<String> removed)
+        implements PlanRequest {
     public TagRequest {
         instances = List.copyOf(instances);
         added = List.copyOf(added);
@@ -30,19 +31,29 @@ public record TagRequest(List<InstanceKey> instances, List<String> added, List<S
     /// Returns the profiles of an instance that have a tag.
     public static Stream<String> profilesWith(String tag, Instance instance, ClusterImage image) {
         var home = image.definitions().home(instance.project(), "features.profiles");
-        return instance.profiles().stream().filter(name -> image.definitions().profile(home, name)
-                .filter(one -> Tags.in(one.config()).contains(tag)).isPresent());
+        return instance.profiles().stream()
+                .filter(name ->
+                        image.definitions()
+                                .profile(home, name)
+                                .filter(one -> Tags.in(one.config()).contains(tag))
+                                .isPresent());
     }
 
     /// Returns why a tag cannot be added.
     public Optional<Phrase> problem() {
-        return added.stream().filter(tag -> !Tags.isName(tag) || removed.contains(tag)).findFirst()
+        return added.stream()
+                .filter(tag -> !Tags.isName(tag) || removed.contains(tag))
+                .findFirst()
                 .map(tag -> Phrase.of(removed.contains(tag) ? "tags.both" : "tags.name.bad", tag));
     }
 
     @Override
     public Entity subject() {
-        return Entity.of(instances.stream().<Entity>map(key -> new Entity.Instance(key.project(), key.name())).toList()).orElseThrow();
+        return Entity.of(
+                        instances.stream()
+                                .<Entity>map(key -> new Entity.Instance(key.project(), key.name()))
+                                .toList())
+                .orElseThrow();
     }
 
     @Override
@@ -73,7 +84,10 @@ public record TagRequest(List<InstanceKey> instances, List<String> added, List<S
                     .forEach(profile -> cautions.add(Remark.caution("tags.profile", tag, profile)));
         }
         var plan = InstanceKeysPlan.of(instances, values, facts);
-        var review = problem().map(KindReview::refusal).orElse(new KindReview(List.of(), cautions, List.of()));
+        var review =
+                problem()
+                        .map(KindReview::refusal)
+                        .orElse(new KindReview(List.of(), cautions, List.of()));
         return plan.worded("tags.plan.", plan.arguments(), review);
     }
 }

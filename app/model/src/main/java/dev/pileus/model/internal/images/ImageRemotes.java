@@ -1,9 +1,8 @@
 package dev.pileus.model.internal.images;
 
+import dev.pileus.api.InstanceSource;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
-import java.util.stream.Stream;
-import dev.pileus.api.InstanceSource;
 import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.server.Capabilities;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The image remotes that can be named as `REMOTE:ALIAS`: the built-in ones and the user's.
 public record ImageRemotes(List<ImageRemote> all) {
@@ -33,11 +33,14 @@ public record ImageRemotes(List<ImageRemote> all) {
     }
 
     /// Reads the image servers and OCI registries of the stock clients; blocks.
-public static List<ImageRemote> configuredIn(ClientEnvironment environment) {
-return Stream.concat(FoundRemotes.imageRemotesIn(environment).stream(), FoundRemotes.registriesIn(environment).stream()).toList();
-}
+    public static List<ImageRemote> configuredIn(ClientEnvironment environment) {
+        return Stream.concat(
+                        FoundRemotes.imageRemotesIn(environment).stream(),
+                        FoundRemotes.registriesIn(environment).stream())
+                .toList();
+    }
 
-/// Adds the built-in remotes to the configured ones. Of two with one name, the first counts.
+    /// Adds the built-in remotes to the configured ones. Of two with one name, the first counts.
     public static ImageRemotes of(List<ImageRemote> configured, Capabilities server) {
         var byName = new TreeMap<String, ImageRemote>();
         configured.stream()
@@ -80,7 +83,9 @@ return Stream.concat(FoundRemotes.imageRemotesIn(environment).stream(), FoundRem
                 commands.command("remote add")
                         .arguments(name, OciImages.hideLogin(url))
                         .flag(
-                                List.of(ImageRemote.SIMPLESTREAMS, OciImages.PROTOCOL).contains(source.protocol()) ? "--protocol=" + source.protocol()
+                                List.of(ImageRemote.SIMPLESTREAMS, OciImages.PROTOCOL)
+                                                .contains(source.protocol())
+                                        ? "--protocol=" + source.protocol()
                                         : "--public")
                         .project(source.project());
         return add.line() + "\n" + command.apply(name + ":" + image);

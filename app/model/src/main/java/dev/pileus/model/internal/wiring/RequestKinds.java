@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.wiring;
 
-import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.PruneRequest;
@@ -10,6 +9,7 @@ import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
+import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.iso.IsoRequest;
 import dev.pileus.model.internal.planning.PlanRequest;
@@ -34,7 +34,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     ApartRequest.class,
                     BalanceRequest.class,
-TagRequest.class,
+                    TagRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
 

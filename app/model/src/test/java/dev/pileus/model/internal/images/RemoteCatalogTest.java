@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.images;
 
-import dev.pileus.model.text.Phrase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import dev.pileus.model.internal.images.RemoteCatalog.Offer;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.ImageProxy;
 import dev.pileus.testkit.ImageServer;
 import java.io.IOException;
@@ -66,9 +66,10 @@ class RemoteCatalogTest {
         server.close();
     }
 
-@Test
-void findsRegistriesAndShowsNoLogin() throws IOException {
-Files.writeString(Files.createDirectories(tree.resolve(".config/incus")).resolve("config.yml"),
+    @Test
+    void findsRegistriesAndShowsNoLogin() throws IOException {
+        Files.writeString(
+                Files.createDirectories(tree.resolve(".config/incus")).resolve("config.yml"),
 """
 remotes:
   open: {addr: "https://oci.invalid", protocol: oci, public: true}
@@ -76,17 +77,24 @@ remotes:
   unparsable: {addr: "https://me:hunter%zz@oci.invalid", protocol: oci}
   token: {addr: "https://hunter2@oci.invalid", protocol: oci}
 """);
-var environment = new ClientEnvironment(Map.of(), tree, tree, ClientEnvironment.OperatingSystem.LINUX);
-var remotes = new ImageRemotes(ImageRemotes.configuredIn(environment));
-var source = remotes.namedIn("own:").orElseThrow().source("app:1");
+        var environment =
+                new ClientEnvironment(
+                        Map.of(), tree, tree, ClientEnvironment.OperatingSystem.LINUX);
+        var remotes = new ImageRemotes(ImageRemotes.configuredIn(environment));
+        var source = remotes.namedIn("own:").orElseThrow().source("app:1");
 
-assertThat(remotes.all()).map(ImageRemote::name).containsExactlyInAnyOrder("open", "own");
-assertThat(source.server()).contains("me:hunter2@");
-assertThat(source.toString()).doesNotContain("hunter2");
-assertThat(ImageRemotes.command(source, new StockCommands(Product.INCUS, ""), image -> image))
-.contains("--protocol=oci").endsWith("\noci.invalid-5000-team:app:1").doesNotContain("hunter2");
-assertThat(OciImages.refusal(scene(Software.LXD_5_0).image().server(), false)).contains(Phrase.of("catalog.oci.unsupported"));
-}
+        assertThat(remotes.all()).map(ImageRemote::name).containsExactlyInAnyOrder("open", "own");
+        assertThat(source.server()).contains("me:hunter2@");
+        assertThat(source.toString()).doesNotContain("hunter2");
+        assertThat(
+                        ImageRemotes.command(
+                                source, new StockCommands(Product.INCUS, ""), image -> image))
+                .contains("--protocol=oci")
+                .endsWith("\noci.invalid-5000-team:app:1")
+                .doesNotContain("hunter2");
+        assertThat(OciImages.refusal(scene(Software.LXD_5_0).image().server(), false))
+                .contains(Phrase.of("catalog.oci.unsupported"));
+    }
 
     @Test
     void offersWhatTheServerCanUse() throws IOException {

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.backup.job;
 
-import java.util.stream.Stream;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -22,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -136,8 +136,12 @@ record JournalFile(Path directory) {
                                         && !one.isTest()
                                         && one.consistency().equals(Consistency.DEFAULT));
         boolean restic = content.schedules().stream().anyMatch(one -> one.setup().usesRepository());
-        boolean tagged = Stream.concat(content.schedules().stream().map(one -> one.setup().scope()), content.runs().stream().map(RecordedRun::scope)).anyMatch(scope -> !scope.tags().isEmpty());
-int version = tagged ? VERSION : restic ? 3 : plain ? 1 : 2;
+        boolean tagged =
+                Stream.concat(
+                                content.schedules().stream().map(one -> one.setup().scope()),
+                                content.runs().stream().map(RecordedRun::scope))
+                        .anyMatch(scope -> !scope.tags().isEmpty());
+        int version = tagged ? VERSION : restic ? 3 : plain ? 1 : 2;
         var tree = Json.mapper().createObjectNode().put("version", version);
         tree.setAll(Json.mapper().<ObjectNode>valueToTree(content));
         if (version == 1) {

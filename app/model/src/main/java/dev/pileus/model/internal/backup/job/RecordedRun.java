@@ -65,7 +65,8 @@ public record RecordedRun(
 
     /// Returns whether the run was asked for at least everything in a scope.
     public boolean covers(BackupScope wanted) {
-        return covers(scope.projects(), wanted.projects()) && covers(scope.selectors(), wanted.selectors());
+        return covers(scope.projects(), wanted.projects())
+                && covers(scope.selectors(), wanted.selectors());
     }
 
     private static boolean covers(List<String> own, List<String> wanted) {

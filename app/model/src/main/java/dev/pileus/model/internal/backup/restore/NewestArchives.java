@@ -187,6 +187,6 @@ final class NewestArchives {
         return new BackupScope(
                 scopes.stream().flatMap(one -> one.projects().stream()).toList(),
                 scopes.stream().flatMap(one -> one.names().stream()).toList(),
-scopes.stream().flatMap(one -> one.tags().stream()).toList());
+                scopes.stream().flatMap(one -> one.tags().stream()).toList());
     }
 }

@@ -218,7 +218,9 @@ public final class RestorePlanner {
                     Remark.caution(
                             "restore.note.narrow",
                             RestoreDraft.some(
-                                    Stream.concat(taken.projects().stream(), taken.selectors().stream())
+                                    Stream.concat(
+                                                    taken.projects().stream(),
+                                                    taken.selectors().stream())
                                             .toList())));
         }
         if (target.image().isRestricted()) {

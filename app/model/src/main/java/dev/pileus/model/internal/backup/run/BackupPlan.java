@@ -148,7 +148,8 @@ public final class BackupPlan {
         var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
-                        BackupManifest.versionFor(settings().scope()), preparedAt,
+                        BackupManifest.versionFor(settings().scope()),
+                        preparedAt,
                         preparedAt,
                         preview.survey().source(preview.cluster()),
                         settings().scope(),
@@ -229,7 +230,8 @@ public final class BackupPlan {
             int leftovers = staged.clearAll();
             var manifest =
                     new BackupManifest(
-                            BackupManifest.versionFor(settings().scope()), started,
+                            BackupManifest.versionFor(settings().scope()),
+                            started,
                             time.instant(),
                             source,
                             settings().scope(),

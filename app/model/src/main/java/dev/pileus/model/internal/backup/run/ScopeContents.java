@@ -1,7 +1,5 @@
 package dev.pileus.model.internal.backup.run;
 
-import java.util.Set;
-import dev.pileus.model.internal.state.Tags;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
@@ -12,11 +10,13 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.state.Tags;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -127,14 +127,16 @@ record ScopeContents(
     }
 
     List<Instance> selectedInstances() {
-return instances.stream().filter(one -> scope.includes(one) || mayBeTagged(one)).toList();
-}
+        return instances.stream().filter(one -> scope.includes(one) || mayBeTagged(one)).toList();
+    }
 
-/// Incus lists the instances of an offline member without their keys. These count as selected,
-/// so that the backup is incomplete.
-private boolean mayBeTagged(Instance instance) {
-return !scope.tags().isEmpty() && scope.includesProject(instance.project()) && BackupCandidate.of(instance).isBare();
-}
+    /// Incus lists the instances of an offline member without their keys. These count as selected,
+    /// so that the backup is incomplete.
+    private boolean mayBeTagged(Instance instance) {
+        return !scope.tags().isEmpty()
+                && scope.includesProject(instance.project())
+                && BackupCandidate.of(instance).isBare();
+    }
 
     /// Returns the scope's instances and volumes, and the volumes attached to those instances.
     /// Leaves out a dependent volume, which the server puts into its instance's archive.
@@ -144,10 +146,7 @@ return !scope.tags().isEmpty() && scope.includesProject(instance.project()) && B
         selectedInstances().forEach(one -> selected.add(BackupCandidate.of(one)));
         for (var volume : volumes) {
             var users = attachments.getOrDefault(volume.label(), List.of());
-            var inScope =
-                    users.stream()
-                            .filter(one -> scope.includes(one.user()))
-                            .toList();
+            var inScope = users.stream().filter(one -> scope.includes(one.user())).toList();
             boolean wanted =
                     scope.includes(volume.project(), volume.name())
                             || scope.names().contains(volume.name())
@@ -181,10 +180,15 @@ return !scope.tags().isEmpty() && scope.includesProject(instance.project()) && B
     List<String> unmatched() {
         var known = projects.stream().map(Project::name).toList();
         var selected = selectedInstances();
-var found = new BackupScope(List.of(),
-Stream.concat(selected.stream().map(Instance::name), volumes.stream().map(BackupCandidate::name)).toList(),
-selected.stream().flatMap(one -> Tags.of(one).stream()).toList());
-var names = Set.copyOf(found.selectors());
+        var found =
+                new BackupScope(
+                        List.of(),
+                        Stream.concat(
+                                        selected.stream().map(Instance::name),
+                                        volumes.stream().map(BackupCandidate::name))
+                                .toList(),
+                        selected.stream().flatMap(one -> Tags.of(one).stream()).toList());
+        var names = Set.copyOf(found.selectors());
         return Stream.concat(
                         scope.projects().stream().filter(one -> !known.contains(one)),
                         scope.selectors().stream().filter(one -> !names.contains(one)))

@@ -25,7 +25,7 @@ public record BackupManifest(
         List<BackupOmission> omissions,
         List<BackupAttachment> attachments) {
     /// The newest format, which has added tags to the scope.
-public static final int VERSION = 2;
+    public static final int VERSION = 2;
 
     public static final String FILE = "manifest.json";
 
@@ -52,12 +52,12 @@ public static final int VERSION = 2;
     }
 
     /// Returns the oldest format that holds a scope. A reader of format 1 would ignore tags, and
-/// take the backup for one of everything.
-public static int versionFor(BackupScope scope) {
-return scope.tags().isEmpty() ? 1 : VERSION;
-}
+    /// take the backup for one of everything.
+    public static int versionFor(BackupScope scope) {
+        return scope.tags().isEmpty() ? 1 : VERSION;
+    }
 
-/// The cluster of which a backup was taken.
+    /// The cluster of which a backup was taken.
     ///
     /// @param name the name of the connection
     /// @param certificate the fingerprint of the cluster's certificate

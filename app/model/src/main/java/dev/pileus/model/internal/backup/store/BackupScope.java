@@ -1,40 +1,45 @@
 package dev.pileus.model.internal.backup.store;
 
-import dev.pileus.model.internal.planning.OmittedIfEmpty;
-import java.util.stream.Stream;
-import java.util.Objects;
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.planning.OmittedIfEmpty;
 import dev.pileus.model.internal.state.Tags;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// What a backup was asked to hold.
 ///
 /// @param projects empty for all
 /// @param names of instances and custom volumes; empty for all, unless there are tags
 /// @param tags adds the instances that have any of them when a backup starts
-public record BackupScope(List<String> projects, List<String> names, @OmittedIfEmpty List<String> tags) {
+public record BackupScope(
+        List<String> projects, List<String> names, @OmittedIfEmpty List<String> tags) {
     public static final BackupScope EVERYTHING = new BackupScope(List.of(), List.of());
 
     public BackupScope {
         projects = projects.stream().distinct().sorted().toList();
         names = names.stream().distinct().sorted().toList();
-tags = Objects.requireNonNullElse(tags, List.<String>of()).stream().distinct().sorted().toList();
-}
+        tags =
+                Objects.requireNonNullElse(tags, List.<String>of()).stream()
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
 
-public BackupScope(List<String> projects, List<String> names) {
-this(projects, names, List.of());
-}
+    public BackupScope(List<String> projects, List<String> names) {
+        this(projects, names, List.of());
+    }
 
-/// Returns whether everything in the scope's projects is selected.
-public boolean takesWholeProjects() {
-return names.isEmpty() && tags.isEmpty();
-}
+    /// Returns whether everything in the scope's projects is selected.
+    public boolean takesWholeProjects() {
+        return names.isEmpty() && tags.isEmpty();
+    }
 
-/// Returns the names, and each tag as `tag:NAME`.
-public List<String> selectors() {
-return Stream.concat(names.stream(), tags.stream().map(tag -> "tag:" + tag)).toList();
-}
+    /// Returns the names, and each tag as `tag:NAME`.
+    public List<String> selectors() {
+        return Stream.concat(names.stream(), tags.stream().map(tag -> "tag:" + tag)).toList();
+    }
 
     public boolean isEverything() {
         return equals(EVERYTHING);
@@ -43,7 +48,8 @@ return Stream.concat(names.stream(), tags.stream().map(tag -> "tag:" + tag)).toL
     /// Describes the scope, such as `shop: db, web`.
     public Phrase words() {
         var selected =
-                takesWholeProjects() ? Phrase.of("backup.scope.everything")
+                takesWholeProjects()
+                        ? Phrase.of("backup.scope.everything")
                         : Phrase.verbatim(String.join(", ", selectors()));
         return projects.isEmpty()
                 ? selected
@@ -56,12 +62,13 @@ return Stream.concat(names.stream(), tags.stream().map(tag -> "tag:" + tag)).toL
     }
 
     /// Returns whether something is selected whatever its tags are.
-public boolean includes(String project, String name) {
-return includesProject(project) && (takesWholeProjects() || names.contains(name));
-}
+    public boolean includes(String project, String name) {
+        return includesProject(project) && (takesWholeProjects() || names.contains(name));
+    }
 
-public boolean includes(Instance instance) {
-return includes(instance.project(), instance.name())
-|| (includesProject(instance.project()) && Tags.of(instance).stream().anyMatch(tags::contains));
-}
+    public boolean includes(Instance instance) {
+        return includes(instance.project(), instance.name())
+                || (includesProject(instance.project())
+                        && Tags.of(instance).stream().anyMatch(tags::contains));
+    }
 }

@@ -65,20 +65,26 @@ class BackupJournalTest {
                 NOW.minus(Duration.ofDays(9)));
     }
 
-@Test
-void aRunByTagRaisesTheVersionAndMakesUpOnlyForItsTags() throws IOException {
-var tagged = new BackupScope(List.of(), List.of(), List.of("db"));
+    @Test
+    void aRunByTagRaisesTheVersionAndMakesUpOnlyForItsTags() throws IOException {
+        var tagged = new BackupScope(List.of(), List.of(), List.of("db"));
 
-record(ArchiveFixture.write(ArchiveFixture.backup(folder, 1, tagged, true, List.of("web"))), false);
+        record(
+                ArchiveFixture.write(
+                        ArchiveFixture.backup(folder, 1, tagged, true, List.of("web"))),
+                false);
 
-assertThat(journal.file().directory().resolve("journal.json")).content().contains("\"version\" : 4");
-assertThat(findings()).contains("none");
-var run = journal.status().runs().getFirst();
-assertThat(run.covers(tagged)).isTrue();
-assertThat(run.covers(BackupScope.EVERYTHING)).isFalse();
-assertThat(run.covers(new BackupScope(List.of(), List.of("db")))).isFalse();
-assertThat(run.covers(new BackupScope(List.of(), List.of(), List.of("db", "web")))).isFalse();
-}
+        assertThat(journal.file().directory().resolve("journal.json"))
+                .content()
+                .contains("\"version\" : 4");
+        assertThat(findings()).contains("none");
+        var run = journal.status().runs().getFirst();
+        assertThat(run.covers(tagged)).isTrue();
+        assertThat(run.covers(BackupScope.EVERYTHING)).isFalse();
+        assertThat(run.covers(new BackupScope(List.of(), List.of("db")))).isFalse();
+        assertThat(run.covers(new BackupScope(List.of(), List.of(), List.of("db", "web"))))
+                .isFalse();
+    }
 
     @Test
     void followsAReplacedCertificateButNotAName() throws IOException {

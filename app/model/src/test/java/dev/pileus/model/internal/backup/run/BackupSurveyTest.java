@@ -37,16 +37,18 @@ class BackupSurveyTest {
         lxd.close();
     }
 
-@Test
-void anInstanceThatIsListedWithoutItsKeysMayHaveTheTag() {
-lxd.answer("/1.0/instances", List.of(Map.of("name", "lost", "project", "default")));
+    @Test
+    void anInstanceThatIsListedWithoutItsKeysMayHaveTheTag() {
+        lxd.answer("/1.0/instances", List.of(Map.of("name", "lost", "project", "default")));
 
-try (var client = lxd.client()) {
-var survey = BackupSurvey.read(client, new BackupScope(List.of(), List.of(), List.of("db")));
+        try (var client = lxd.client()) {
+            var survey =
+                    BackupSurvey.read(client, new BackupScope(List.of(), List.of(), List.of("db")));
 
-assertThat(survey.omissions()).contains(new BackupOmission(Reason.FAILED, "default/lost", ""));
-}
-}
+            assertThat(survey.omissions())
+                    .contains(new BackupOmission(Reason.FAILED, "default/lost", ""));
+        }
+    }
 
     @Test
     void anIdentityThatOnlyEditsSettingsHasAPartialView() {
