@@ -17,6 +17,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.internal.apart.ApartLaunch;
 import dev.pileus.model.internal.images.LocalImages;
 import dev.pileus.model.internal.images.RemoteCatalog;
 import dev.pileus.model.internal.instances.InstanceNameRule;
@@ -207,7 +208,11 @@ final class InstanceWorkflow extends FormWorkflow {
         return () -> {
             var prediction =
                     new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
-                            .ofNew(home, instance, wanted, needed);
+                            .ofNew(
+                                    home,
+                                    instance,
+                                    new ApartLaunch(cluster, home, instance).target(wanted),
+                                    needed);
             var remark = CreationTexts.of(prediction);
             return named.isPresent() && remark.tone() == Tone.NEUTRAL
                     ? Note.NONE
