@@ -24,7 +24,7 @@ class BackupTagsIT {
             backups.client("init --empty web -c user.tag.gold=false -c user.tag.golden=true");
             backups.client("storage volume create " + pool + " data");
             backups.client("storage volume create " + pool + " spare");
-            backups.client("storage volume attach " + pool + " data db /data");
+            backups.client("storage volume attach " + pool + " data db data /data");
 
             var whole = backups.complete();
             var first = backups.complete("--tag=gold");

@@ -403,7 +403,7 @@ class BackupJournalTest {
         }
         assertThat(open("new", "m1", "m2", "m3").status().fault()).isPresent();
         assertThat(age("web"))
-                .contains("not known", text.contains("4") ? "newer Pileus" : "damaged");
+                .contains("not known", text.contains("5") ? "newer Pileus" : "damaged");
         assertThat(file).hasContent(text);
     }
 
