@@ -46,7 +46,7 @@ class BackupTagsIT {
                     .doesNotContain(first.id());
 
             var nothing = backups.run("--tag=silver");
-            assertThat(nothing.status()).isEqualTo(1);
+            assertThat(nothing.status()).isEqualTo(4);
             assertThat(nothing.toString()).contains("was found for: tag:silver");
             assertThat(backups.latest().id()).isEqualTo(third.id());
             assertThat(backups.incomplete(backups.run("--tag=gold", "--tag=silver")))
