@@ -171,6 +171,7 @@ final class OpenCluster implements AutoCloseable {
         RepairActions.offer(context, services.book().directory(), services.time());
         CertificateActions.offer(context, services);
         new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
+        map.offerBalance(tasks, plans::propose, lifetime);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context).offer();

@@ -5,6 +5,7 @@ import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -77,6 +78,17 @@ final class CardFacts {
 
     DrawnMoves moves() {
         return moves;
+    }
+
+    /// Describes the impact of all members of a lane failing together; empty if that is not known.
+    String impact(MapLayout.Lane lane) {
+        var members =
+                Stream.concat(lane.cards().stream(), lane.resting().stream())
+                        .map(CardContent::member)
+                        .collect(Collectors.toSet());
+        return lane.impact()
+                .map(impact -> messages.text(WhatIf.of(image, members, impact).sentences()))
+                .orElse("");
     }
 
     /// Returns a card's figures and rows. A list that is cut keeps the rows that matter most.

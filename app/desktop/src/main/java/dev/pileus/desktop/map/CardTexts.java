@@ -5,7 +5,6 @@ import dev.pileus.model.internal.state.JoinTimes;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.status.FailureTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -52,12 +51,6 @@ final class CardTexts {
 
     String needed() {
         return messages.text("map.needed");
-    }
-
-    /// Describes the impact of all members in a map lane failing together; empty if that has not
-    /// been computed.
-    String impact(MapLayout.Lane lane) {
-        return lane.impact().map(FailureTexts::of).map(messages::text).orElse("");
     }
 
     String arrivals(int count) {

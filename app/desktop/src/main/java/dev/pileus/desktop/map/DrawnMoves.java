@@ -1,5 +1,7 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.model.internal.balance.BalanceProposal.Memory;
+import dev.pileus.model.internal.balance.BalanceProposal.Move;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -11,14 +13,14 @@ import java.util.stream.Stream;
 
 /// The proposed moves, as the cards of the map look them up.
 final class DrawnMoves {
-    static final DrawnMoves NONE = new DrawnMoves(List.of());
+    static final DrawnMoves NONE = new DrawnMoves(List.of(), Map.of());
 
     private final Map<InstanceKey, Move> moves = new LinkedHashMap<>();
+    private final Map<String, Memory> memory;
     private final PastMap.Marks marks;
 
-    record Move(InstanceKey instance, String from, String to, long bytes) {}
-
-    DrawnMoves(List<Move> proposed) {
+    DrawnMoves(List<Move> proposed, Map<String, Memory> memory) {
+        this.memory = memory;
         proposed.forEach(move -> moves.put(move.instance(), move));
         var tags = new HashMap<String, Phrase>();
         proposed.stream()
@@ -49,8 +51,8 @@ final class DrawnMoves {
 
     /// Returns the bytes by which the memory in use on a member would grow; negative if it shrinks.
     long gain(String member) {
-        return to(member).stream().mapToLong(Move::bytes).sum()
-                - from(member).stream().mapToLong(Move::bytes).sum();
+        var known = memory.get(member);
+        return known == null ? 0 : known.after() - known.before();
     }
 
     /// Returns the counts and rings that stand for the moves on cards without rows.

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.theme.internal.Widgets;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -34,7 +35,7 @@ final class LaneFrame extends Pane {
     private final String name;
     private final Label title;
     private final Label summary = new Label();
-    private final Tooltip impact = new Tooltip();
+    private final Tooltip impact = Widgets.tooltip("");
     private final Scale magnification = new Scale();
     private String usual = "";
 
@@ -54,13 +55,13 @@ final class LaneFrame extends Pane {
         return name;
     }
 
-    void show(MapLayout.Lane lane, CardTexts texts) {
+    void show(MapLayout.Lane lane, CardTexts texts, CardFacts facts) {
         usual = texts.lane(lane);
         summary.setText(usual);
         boolean silent = lane.silent() > 0;
         title.setText(silent ? "▲ " + name : name);
         pseudoClassStateChanged(SILENT, silent);
-        impact.setText(texts.impact(lane));
+        impact.setOnShowing(_ -> impact.setText(facts.impact(lane)));
         title.setTooltip(lane.impact().isPresent() ? impact : null);
         var bounds = lane.bounds();
         resizeRelocate(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());

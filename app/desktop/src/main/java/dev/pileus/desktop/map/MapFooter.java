@@ -50,7 +50,12 @@ final class MapFooter extends HBox {
         whatIf = new ToggleButton(messages.text("inspector.fails"));
         whatIf.setId("map-what-if");
         whatIf.setMinWidth(USE_PREF_SIZE);
-        var left = new StackPane(legend, remark);
+        // Leaves the legend out where it does not fit.
+        var whole = new HBox(legend);
+        whole.setMinWidth(USE_PREF_SIZE);
+        whole.setMaxWidth(USE_PREF_SIZE);
+        var left = new StackPane(whole, remark);
+        whole.visibleProperty().bind(left.widthProperty().greaterThan(whole.widthProperty()));
         left.setAlignment(Pos.CENTER_LEFT);
         left.setMinWidth(0);
         left.setPrefWidth(0);

@@ -319,7 +319,7 @@ final class MapStage extends Region {
                 layout.lanes().stream()
                         .map(lane -> {
                             var frame = known.computeIfAbsent(lane.name(), LaneFrame::new);
-                            frame.show(lane, texts);
+                            frame.show(lane, texts, facts);
                             return frame;
                         })
                         .toList();

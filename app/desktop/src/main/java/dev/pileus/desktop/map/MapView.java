@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.shell.Content;
@@ -10,6 +11,8 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.Views;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -19,6 +22,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -42,6 +46,7 @@ public final class MapView implements Content {
     private final ObjectProperty<Optional<PastMap>> past =
             new SimpleObjectProperty<>(Optional.empty());
     private Optional<Content> below = Optional.empty();
+    private Optional<BalancePreview> balance = Optional.empty();
     private @Nullable MapController drawn;
 
     public MapView(Shell shell, ShownCluster cluster, MapActions actions) {
@@ -77,6 +82,32 @@ public final class MapView implements Content {
                                     shell.views().show(View.Place.MAP);
                                 }),
                         lifetime);
+    }
+
+    /// Registers the action that draws the moves of Balance, until `lifetime` ends. Call it before
+    /// the map is opened.
+    ///
+    /// @param review opens the plan of a proposal
+    public void offerBalance(Tasks tasks, Consumer<PlanRequest> review, Lifetime lifetime) {
+        var preview = new BalancePreview(cluster.image(), tasks, review, lifetime);
+        balance = Optional.of(preview);
+        var action =
+                Action.of(
+                        BALANCE,
+                        Phrase.of("map.balance"),
+                        MaterialDesignS.SCALE_BALANCE,
+                        entity ->
+                                entity instanceof Entity.Console
+                                        && cluster.image().get().members().size() > 1,
+                        _ -> {
+                            if (lanes.get() == LaneMode.RAFT) {
+                                lanes.set(LaneMode.FAILURE_DOMAINS);
+                            }
+                            shell.views().show(View.Place.MAP);
+                            preview.propose();
+                        });
+        var now = action.unless(_ -> past.get().map(_ -> Phrase.of("map.balance.past")));
+        shell.actions().add(now.needs(Right.NONE), lifetime);
     }
 
     /// Returns the map's entry in the navigation.
@@ -119,6 +150,12 @@ public final class MapView implements Content {
                         map.show(polled);
                     }
                 });
+        balance.ifPresent(preview -> {
+            var bar = new BalanceBar(preview, messages, lifetime);
+            map.addBar(bar);
+            lifetime.follow(preview.state(), state -> map.showMoves(state.moves()));
+            lifetime.follow(past, moment -> moment.ifPresent(_ -> preview.discard()));
+        });
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
         lifetime.follow(past, map::showPast);
