@@ -2,10 +2,10 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.health.DomainCapacity;
 import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +20,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Shows the memory and CPU usage of each failure domain, and the effect of losing it. A long list
-/// is paged, with the worst domains first.
+/// Shows the memory and CPU usage of each failure domain, and the effects of evacuating and of
+/// losing it. A long list is paged, with the worst domains first.
 final class CapacityTable {
     private static final int PAGE = 12;
     private static final double BUSY = 0.9;
@@ -29,7 +29,7 @@ final class CapacityTable {
             List.of(Tone.DANGER, Tone.CAUTION, Tone.NEUTRAL, Tone.OK);
 
     /// The share of the width that each column takes, in percent.
-    private static final List<Integer> COLUMNS = List.of(18, 26, 26, 30);
+    private static final List<Integer> COLUMNS = List.of(14, 21, 21, 22, 22);
 
     private final Messages messages;
     private final HealthRows rows;
@@ -48,9 +48,8 @@ final class CapacityTable {
                         ? newest
                         : newest.stream()
                                 .sorted(
-                                        Comparator.comparingInt(one ->
-                                                WORST_FIRST.indexOf(
-                                                        one.capacity().ifItFails().tone())))
+                                        Comparator.comparingInt(
+                                                one -> WORST_FIRST.indexOf(one.ifItFails().tone())))
                                 .toList();
         draw();
     }
@@ -61,7 +60,7 @@ final class CapacityTable {
                     COLUMNS,
                     () ->
                             line(
-                                    Stream.of("capacity", "memory", "cpu", "fails")
+                                    Stream.of("capacity", "memory", "cpu", "evacuated", "fails")
                                             .map(key ->
                                                     Widgets.uncut(
                                                             messages.text("health.heading." + key),
@@ -95,9 +94,8 @@ final class CapacityTable {
                                 new Phrase.Bytes(domain.memoryUsed()),
                                 new Phrase.Bytes(domain.memoryTotal())));
         var cpu = messages.text("health.capacity.cpu", row.load().orElse(-1));
-        var outcome = domain.ifItFails();
         rows.add(
-                List.of(domain.domain(), memory, cpu, outcome),
+                List.of(domain.domain(), memory, cpu, row.ifEvacuated(), row.ifItFails()),
                 () -> {
                     var name = Widgets.uncut(domain.domain(), "health-name");
                     name.setWrapText(false);
@@ -105,20 +103,21 @@ final class CapacityTable {
                             name,
                             bar(domain.memoryShare(), memory),
                             bar(row.load(), cpu),
-                            outcome(domain));
+                            outcome(row.ifEvacuated(), !row.ifEvacuated().equals(row.ifItFails())),
+                            outcome(row.ifItFails(), true));
                 });
     }
 
-    /// Returns the cell with the effect of losing a failure domain. The explanation is its tooltip,
-    /// and is also printed below it if the effect is unknown.
-    private Node outcome(DomainCapacity domain) {
-        var outcome = domain.ifItFails();
+    /// Returns the cell of an effect, with the explanation as its tooltip.
+    ///
+    /// @param explained whether an unknown effect also has the explanation below it
+    private Node outcome(Remark outcome, boolean explained) {
         var detail = messages.text(outcome.detail());
         var label = Widgets.uncut(messages.text(outcome.headline()), "health-outcome");
         ToneStyle.paint(label, outcome.tone());
         label.setAccessibleHelp(detail);
         label.setTooltip(new Tooltip(detail));
-        return outcome.tone() == Tone.NEUTRAL
+        return explained && outcome.tone() == Tone.NEUTRAL
                 ? new VBox(label, Widgets.uncut(detail, "health-code"))
                 : label;
     }

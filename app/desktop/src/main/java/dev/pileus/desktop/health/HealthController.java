@@ -89,11 +89,13 @@ final class HealthController {
 
     /// Returns the health report's headline, plus a warning if the database has no spare voter,
     /// since no voter may then be stopped.
-    private static Phrase headline(Assessment report) {
+    static Phrase headline(Assessment report) {
         return report.findings().stream()
                 .filter(one -> one.code().is(CheckCode.NO_SPARE_VOTE))
                 .findFirst()
-                .map(one -> Phrase.of("health.banner", report.headline(), one.headline()))
+                .map(one -> one.headline())
+                .or(() -> HealthView.overload(report))
+                .map(more -> Phrase.of("health.banner", report.headline(), more))
                 .orElse(report.headline());
     }
 

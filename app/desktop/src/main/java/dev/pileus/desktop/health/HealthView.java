@@ -152,13 +152,24 @@ final class HealthView {
         };
     }
 
+    /// Returns the colour of the page's summary, the badge and the label alike.
     static Tone tone(Assessment report) {
         return switch (report.verdict()) {
             case ERRORS -> Tone.DANGER;
             case WARNINGS -> Tone.CAUTION;
             case UNCHECKED -> Tone.NEUTRAL;
-            case FINE -> report.muted().isEmpty() ? Tone.OK : Tone.NEUTRAL;
+            case FINE ->
+                    overload(report).isPresent()
+                            ? Tone.CAUTION
+                            : report.muted().isEmpty() ? Tone.OK : Tone.NEUTRAL;
         };
+    }
+
+    /// Names the overloaded members, unless the checks have something worse to say.
+    static Optional<Phrase> overload(Assessment report) {
+        return Optional.of(report.overloaded())
+                .filter(names -> !names.isEmpty() && report.verdict() == HealthReport.Verdict.FINE)
+                .map(names -> Phrase.of("health.pill.overloaded", Phrase.firstOf(names, 2, ", ")));
     }
 
     private static int serious(Assessment report) {
@@ -198,14 +209,7 @@ final class HealthView {
                         group.first().severity() != Severity.NOTE
                                 && !OUTAGE.contains(group.first().code()))
                 .findFirst()
-                .map(group ->
-                        new Pill(
-                                group.first().severity() == Severity.ERROR
-                                        ? Tone.DANGER
-                                        : Tone.CAUTION,
-                                group.headline(),
-                                all.brief(),
-                                all.hint()));
+                .map(group -> new Pill(all.tone(), group.headline(), all.brief(), all.hint()));
     }
 
     private static Optional<Pill> pill(HealthState state) {
@@ -219,13 +223,9 @@ final class HealthView {
 
     static Pill pill(Assessment report) {
         var hint = Phrase.of("health.pill.hint", report.headline(), report.tally());
-        var overloaded = report.overloaded();
-        if (report.verdict() == HealthReport.Verdict.FINE && !overloaded.isEmpty()) {
-            return new Pill(
-                    Tone.CAUTION,
-                    Phrase.of("health.pill.overloaded", Phrase.firstOf(overloaded, 2, ", ")),
-                    Phrase.of("health.heading.cpu"),
-                    hint);
+        var overload = overload(report);
+        if (overload.isPresent()) {
+            return new Pill(tone(report), overload.get(), Phrase.of("health.heading.cpu"), hint);
         }
         return switch (report.verdict()) {
             case ERRORS, WARNINGS ->

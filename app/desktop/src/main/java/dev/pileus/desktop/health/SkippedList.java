@@ -22,7 +22,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 /// Lists the health checks without findings: those that could not run, with one row per reason,
 /// and, in a collapsed section, those that passed or do not apply.
 final class SkippedList {
-    /// The maximum number of checks named in a row's title; for more, only their count is shown.
+    /// The maximum number of checks named in a row's title; more are listed below it.
     private static final int NAMED = 2;
 
     private final Messages messages;
@@ -115,20 +115,22 @@ final class SkippedList {
     }
 
     private Node row(String reason, List<CheckId> codes, Ikon icon) {
-        var title =
-                codes.size() > NAMED
-                        ? messages.text("health.checks", codes.size())
-                        : codes.stream()
-                                .map(code -> messages.text(code.title()))
-                                .collect(Collectors.joining(" · "));
-        var name = Widgets.uncut(title, "health-name");
+        var titles =
+                codes.stream()
+                        .map(code -> messages.text(code.title()))
+                        .collect(Collectors.joining(" · "));
         var why = Widgets.uncut(reason, "health-detail");
-        var names =
-                Widgets.uncut(
-                        codes.stream().map(CheckId::name).collect(Collectors.joining(" · ")),
-                        "health-code");
-        return codes.size() > 1
-                ? HealthRows.row(Tone.NEUTRAL, icon, "", List.of(name, why, names))
-                : HealthRows.row(Tone.NEUTRAL, icon, "", List.of(name, why), names);
+        return HealthRows.row(
+                Tone.NEUTRAL,
+                icon,
+                "",
+                codes.size() > NAMED
+                        ? List.of(
+                                Widgets.uncut(
+                                        messages.text("health.checks", codes.size()),
+                                        "health-name"),
+                                why,
+                                Widgets.uncut(titles, "health-code"))
+                        : List.of(Widgets.uncut(titles, "health-name"), why));
     }
 }

@@ -7,13 +7,18 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CapacityRow;
+import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +26,7 @@ import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class CapacityRowsTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private final ClusterImage idle = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").image();
 
     private static List<CapacityRow> rows(ClusterImage image) {
@@ -65,6 +71,32 @@ class CapacityRowsTest {
         assertThat(rows.getFirst().load()).hasValue(12.5);
         assertThat(HealthView.pill(fine).text())
                 .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
+        assertThat(HealthView.pill(fine).tone()).isEqualTo(HealthView.tone(fine));
+        assertThat(ENGLISH.text(HealthController.headline(fine)))
+                .isEqualTo("No errors and no warnings. Overloaded: m1.");
+    }
+
+    @Test
+    void anInstanceOnALocalPoolCanBeEvacuatedButStaysDownAfterAFailure() {
+        var scene =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                        .pool("remote", "ceph")
+                        .running("m1", "web");
+        scene.add(
+                Guest.running("db")
+                        .on("m2")
+                        .device("root", "type", "disk", "path", "/", "pool", "remote"));
+        List.of("m1", "m2", "m3").forEach(member -> scene.uses(member, 1, 1));
+
+        var rows = rows(scene.image());
+
+        assertThat(rows)
+                .extracting(row -> ENGLISH.text(row.ifEvacuated().headline()))
+                .containsOnly("fits elsewhere");
+        assertThat(rows)
+                .extracting(row -> ENGLISH.text(row.ifItFails().headline()))
+                .containsExactly("1 instance stays down", "fits elsewhere", "fits elsewhere");
+        assertThat(rows.getFirst().ifItFails().tone()).isEqualTo(Tone.CAUTION);
     }
 
     @Test

@@ -132,6 +132,8 @@ class HealthViewIT {
             assertThat(console.shows("#silent-members")).isTrue();
             assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
                     .doesNotContain("node6");
+            assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
+                    .contains(Tone.DANGER);
 
             Desktop.act(() -> console.shell().silentMembers().set(List.of()));
             assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))

@@ -63,8 +63,8 @@ public record DomainCapacity(
     /// Returns the lines of the capacity table. The loss of the only domain says nothing, so its
     /// members are listed instead.
     static List<CapacityRow> rows(ClusterImage image, List<DomainCapacity> domains) {
-        return (domains.size() == 1 ? groupedBy(image, MemberImage::name) : domains)
-                .stream().map(one -> CapacityRow.of(one, image)).toList();
+        return CapacityRow.of(
+                domains.size() == 1 ? groupedBy(image, MemberImage::name) : domains, image);
     }
 
     private static List<DomainCapacity> groupedBy(
@@ -136,7 +136,8 @@ public record DomainCapacity(
                 : OptionalDouble.of(Math.min(1, (double) memoryUsed / memoryTotal));
     }
 
-    /// Returns the outcome of the domain's loss: a few words as the headline, and an explanation.
+    /// Returns the outcome of the domain's loss: a few words as the headline, and an explanation. A
+    /// fit is one of memory: instances on local storage still cannot start elsewhere.
     public Remark ifItFails() {
         if (quorum == Quorum.State.LOST) {
             return new Remark(
