@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Server;
 import dev.pileus.desktop.cluster.InstanceAddresses;
@@ -13,10 +14,9 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.figures.UsageSample;
+import dev.pileus.model.internal.mobility.Mobility;
 import dev.pileus.model.internal.state.Tags;
-import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.schedules.SnapshotSettings;
-import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -111,7 +111,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             Server server,
             ClusterDefinitions definitions,
             Set<String> silent,
-            Set<String> failing) {
+            Set<String> failing,
+            List<ClusterMember> members) {
         static Basis of(ClusterImage image) {
             return new Basis(
                     image.server(),
@@ -120,7 +121,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                     image.members().stream()
                             .filter(member -> member.reachability().hasFailed())
                             .map(MemberImage::name)
-                            .collect(Collectors.toSet()));
+                            .collect(Collectors.toSet()),
+                    image.members().stream().map(MemberImage::member).toList());
         }
     }
 
@@ -219,22 +221,15 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     public List<Row> rows(ClusterImage image) {
         var now = Basis.of(image);
         var reusable = now.equals(basis) ? rows : List.<Row>of();
-        var forecast = new InstancePrediction(image);
+        var mobility = new Mobility(image);
         var fresh = new ArrayList<Row>(image.instances().size());
         for (var instance : image.instances()) {
             int index = fresh.size();
             boolean silent = now.silent().contains(instance.location());
-            if (now.failing().contains(instance.location())) {
-                fresh.add(Row.of(instance, silent, MobilityTexts.of(image, instance), usage.get()));
-            } else if (index < reusable.size() && reusable.get(index).shows(instance)) {
+            if (index < reusable.size() && reusable.get(index).shows(instance)) {
                 fresh.add(reusable.get(index));
             } else {
-                fresh.add(
-                        Row.of(
-                                instance,
-                                silent,
-                                MobilityTexts.of(forecast.hindrance(instance)),
-                                usage.get()));
+                fresh.add(Row.of(instance, silent, mobility.of(instance), usage.get()));
             }
         }
         basis = now;
