@@ -52,9 +52,10 @@ record BackupExecution(Invocation invocation, BackupRequest request) {
         var outcome =
                 new TerminalRun(invocation, plan)
                         .transfer(cluster, Consent.to(plan).onProduction());
-        // Repeats the reason of a failure on standard error, which is what cron mails.
+        // Repeats the reason of a failure on standard error, which is what cron mails. A terminal
+        // has shown it already.
         outcome.remarks().stream()
-                .filter(one -> one.tone() == Tone.DANGER)
+                .filter(one -> one.tone() == Tone.DANGER && !invocation.isInteractive())
                 .findFirst()
                 .ifPresent(reason -> invocation.warn(reason.sentences()));
         return outcome.isDone() ? 0 : CommandFailure.FAILED;

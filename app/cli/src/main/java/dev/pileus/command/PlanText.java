@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.expected.ShownSheet;
+import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -36,10 +37,10 @@ final class PlanText {
         var paragraphs =
                 List.of(
                         List.of(sheet.title(), sheet.subtitle()),
-                        remarks(sheet.verdicts(), messages),
+                        remarks(ShownRemarks.of(sheet.verdicts(), messages), messages),
                         sheet.rows().isEmpty() ? List.of(sheet.nothing()) : table(sheet),
                         List.of(sheet.after()),
-                        remarks(sheet.remarks(), messages),
+                        remarks(ShownRemarks.of(sheet.remarks(), messages), messages),
                         remarks(backups, messages),
                         List.of(commands));
         var lines = new ArrayList<String>();

@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.text.ShownRemarks;
+import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.HostScript;
 import dev.pileus.model.rolling.MemberRun;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Prints the plan and the state of a rolling maintenance.
 record RunText(Invocation invocation) {
@@ -49,16 +52,12 @@ record RunText(Invocation invocation) {
                                             + line.command()));
         }
         heading("rolling.stage.checks");
-        for (var gate : plan.checks()) {
-            invocation.println(
-                    "  "
-                            + text(
-                                    Phrase.of(
-                                            gate.isPassed()
-                                                    ? "rolling.gate.passed"
-                                                    : "rolling.gate.open",
-                                            gate.text())));
-        }
+        // A check that has not passed is among the obstacles below.
+        plan.checks().stream()
+                .filter(Gate::isPassed)
+                .forEach(gate ->
+                        invocation.println(
+                                "  " + text(Phrase.of("rolling.gate.passed", gate.text()))));
         int reached = PlanOutline.reachedHosts(plan);
         if (plan.canStart() && unreached.isEmpty() && reached > 0) {
             invocation.println(
@@ -69,7 +68,8 @@ record RunText(Invocation invocation) {
                                             Phrase.of("rolling.hosts.reached", reached))));
         }
         invocation.println("");
-        List.of(plan.notes(), plan.cautions(), plan.obstacles(), unreached).forEach(this::print);
+        var remarks = Stream.of(plan.obstacles(), unreached, plan.cautions(), plan.notes());
+        print(ShownRemarks.of(remarks.flatMap(List::stream).toList(), invocation.messages()));
         invocation.println("");
     }
 

@@ -107,7 +107,8 @@ final class TerminalRun implements PlannedChange.Progress {
     private synchronized void end(Outcome outcome) {
         progressLine.clear();
         outcome.states().forEach(this::tell);
-        PlanText.remarks(outcome.remarks(), invocation.messages()).forEach(invocation::println);
+        PlanText.remarks(outcome.remarks().stream().distinct().toList(), invocation.messages())
+                .forEach(invocation::println);
         finished.countDown();
     }
 

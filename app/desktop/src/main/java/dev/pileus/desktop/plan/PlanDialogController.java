@@ -14,6 +14,7 @@ import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.backup.job.BackupWatch;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.expected.ShownSheet;
+import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -293,7 +294,9 @@ final class PlanDialogController {
     }
 
     private List<Node> drawn(List<Remark> remarks) {
-        return remarks.stream().map(remark -> RemarkBox.of(remark, messages)).toList();
+        return ShownRemarks.of(remarks, messages).stream()
+                .map(remark -> RemarkBox.of(remark, messages))
+                .toList();
     }
 
     private void showStatus(PlanRun running) {

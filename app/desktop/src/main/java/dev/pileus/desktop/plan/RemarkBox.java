@@ -2,6 +2,7 @@ package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.util.LinkedHashMap;
@@ -17,8 +18,7 @@ public final class RemarkBox {
     /// Draws one box for each tone, since one cause often gives many remarks. The first remark of a
     /// tone is its headline, and the others follow as a list.
     public static List<Node> byTone(List<Remark> remarks, Messages messages) {
-        return remarks.stream()
-                .distinct()
+        return ShownRemarks.of(remarks, messages).stream()
                 .collect(
                         Collectors.groupingBy(
                                 Remark::tone, LinkedHashMap::new, Collectors.toList()))
