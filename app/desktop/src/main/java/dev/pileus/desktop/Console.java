@@ -126,6 +126,7 @@ final class Console {
                         shell, cluster, activity, inspector, tasks, services, connection, remote);
         current = Optional.of(opened);
         nearby.offerAdd(opened.context());
+        connections.offerNaming(connection, opened.context().lifetime());
         new ConsoleActions(opened.context(), settings).addTo(inspector);
         if (options.shot().isEmpty() && options.dump().isEmpty()) {
             opened.record();

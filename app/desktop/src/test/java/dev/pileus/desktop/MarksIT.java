@@ -38,6 +38,21 @@ class MarksIT {
         asksForEveryChangeInProduction(pileus);
     }
 
+    @Test
+    void aClusterHasANameOfItsOwnThatCanBeChanged(PileusCluster pileus) throws Exception {
+        try (var window = open(pileus)) {
+            var context = FxThread.ask(() -> window.console().current().orElseThrow().context());
+            assertThat(FxThread.ask(context::clusterName)).matches("cluster-[0-9a-f]{4}");
+
+            window.run("connect.rename");
+            window.type("#connect-book-name-0", "tokyo");
+            window.click("#connect-book-rename-0");
+
+            await().atMost(TIMEOUT).until(() -> FxThread.ask(context::clusterName).equals("tokyo"));
+            assertThat(window.services().book().named("tokyo")).isPresent();
+        }
+    }
+
     private void asksForEveryChangeInProduction(RealCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.run("connect.mark");

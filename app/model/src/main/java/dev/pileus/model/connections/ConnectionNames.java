@@ -3,6 +3,7 @@ package dev.pileus.model.connections;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.sandbox.SandboxProgram;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 /// Proposes unique names for connections, and formats their addresses for display.
 public final class ConnectionNames {
     private static final String NAMELESS = "local";
+    private static final int DIGITS = 4;
 
     private final ConnectionBook book;
 
@@ -22,7 +24,13 @@ public final class ConnectionNames {
     /// Returns the default name, with a numeric suffix if another cluster has it. A cluster that is
     /// already saved keeps its name.
     public String proposed(ClusterConnection cluster) {
-        return free(obvious(cluster), cluster);
+        var name = obvious(cluster);
+        var server = cluster.server().environment();
+        boolean ofMember =
+                server.serverClustered()
+                        && book.named(name).isEmpty()
+                        && (name + ".").startsWith(server.serverName() + ".");
+        return free(ofMember ? ofCertificate(cluster) : name, cluster);
     }
 
     /// Returns `shown` if the cluster is saved under that name, which it may have got after it was
@@ -84,13 +92,28 @@ public final class ConnectionNames {
         return name.startsWith("unix:") || name.startsWith(RemoteSocket.SCHEME);
     }
 
+    /// Returns a connection's name. A socket path is replaced by "sandbox", the name of a
+    /// standalone server, or a name that is derived from the cluster's certificate.
     public static String obvious(ClusterConnection cluster) {
         if (!(cluster.connection().endpoints().getFirst() instanceof Endpoint.Unix)
                 || !isPath(cluster.connection().name())) {
             return cluster.connection().name();
         }
-        var server = cluster.server().environment().serverName();
-        return server.isBlank() ? NAMELESS : server;
+        var server = cluster.server().environment();
+        if (!server.serverClustered()) {
+            return server.serverName().isBlank() ? NAMELESS : server.serverName();
+        }
+        return SandboxProgram.folder(cluster.connection().endpoints().getFirst()).isPresent()
+                ? "sandbox"
+                : ofCertificate(cluster);
+    }
+
+    /// Returns a name that is the same through every member, and differs between clusters.
+    private static String ofCertificate(ClusterConnection cluster) {
+        var fingerprint = cluster.server().environment().certificateFingerprint();
+        return fingerprint.length() < DIGITS
+                ? "cluster"
+                : "cluster-" + fingerprint.substring(0, DIGITS);
     }
 
     /// Formats an endpoint as `10.0.1.11:8443`, or as the path of its socket.

@@ -280,7 +280,7 @@ class SshRoutesIT {
                         "mkdir -p %1$s && ln -s %2$s %1$s".formatted(folder, cluster.socket("m1")))
                 .output();
         try (var connection = opened(openSocket(""))) {
-            assertThat(ConnectionNames.obvious(connection)).isEqualTo("m1");
+            assertThat(ConnectionNames.obvious(connection)).startsWith("cluster-");
         }
     }
 

@@ -21,6 +21,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.io.IOException;
 import java.util.Optional;
 import javafx.scene.Node;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
@@ -134,8 +135,8 @@ public final class Connections {
                 failed -> say(WizardError.unexpected(failed)));
     }
 
-    /// Returns the picker entry of an opened cluster. One that is known only by its socket path is
-    /// named after the member behind the socket.
+    /// Returns the picker entry of an opened cluster. One that is known only by its socket path
+    /// gets its default name.
     public ClusterEntry entryOf(ClusterConnection cluster) {
         var entry = picker.entry(cluster.connection());
         return ConnectionNames.isPath(entry.name())
@@ -146,6 +147,41 @@ public final class Connections {
                         entry.detail(),
                         entry.tone())
                 : entry;
+    }
+
+    /// Offers to name the open cluster. The name belongs to its connection, which is saved first.
+    public void offerNaming(ClusterConnection cluster, Lifetime shown) {
+        var open = shell.clusters().open();
+        Runnable name =
+                () -> {
+                    var before = shell.clusters().openName().orElse("");
+                    tasks.start(
+                            "save connection",
+                            shown,
+                            () -> saved(cluster, before),
+                            saved -> {
+                                open.set(open.get().map(entry -> renamed(entry, saved)));
+                                refresh();
+                                edit();
+                            },
+                            failed -> say(WizardError.unexpected(failed)));
+                };
+        shell.actions()
+                .add(
+                        Action.of(
+                                "connect.rename",
+                                Phrase.of("connect.rename"),
+                                MaterialDesignP.PENCIL,
+                                Entity.Console.class::isInstance,
+                                _ -> name.run()),
+                        shown);
+    }
+
+    private SavedConnection saved(ClusterConnection cluster, String shownName) throws IOException {
+        var book = services.book();
+        var name = new ConnectionNames(book).current(cluster, shownName);
+        var known = book.named(name);
+        return known.isPresent() ? known.get() : book.remember(cluster, name);
     }
 
     /// Saves, in the background, the addresses of a saved connection's present members.
@@ -234,7 +270,7 @@ public final class Connections {
         return new ClusterEntry(
                 ClusterPicker.id(renamed),
                 renamed.name(),
-                entry.origin(),
+                ClusterEntry.Origin.SAVED,
                 entry.detail(),
                 entry.tone());
     }

@@ -151,7 +151,7 @@ public final class BackupPlan {
                         BackupManifest.versionFor(settings().scope()),
                         preparedAt,
                         preparedAt,
-                        preview.survey().source(preview.cluster()),
+                        preview.survey().source(connection.connection().name()),
                         settings().scope(),
                         preview.capture().expected(),
                         preview.survey().omissions());
@@ -200,7 +200,7 @@ public final class BackupPlan {
         boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
         var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
-        var source = survey.source(preview.cluster());
+        var source = survey.source(connection.connection().name());
         var staged = new StagedExports(store, api, source.certificate(), time);
         staged.clearAll();
         // Measures a shortage again, which the leftovers of a killed run may have caused.

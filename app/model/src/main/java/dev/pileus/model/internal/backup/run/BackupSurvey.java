@@ -8,6 +8,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
@@ -233,10 +234,12 @@ record BackupSurvey(
                 : List.of();
     }
 
+    /// Describes the cluster for a manifest. A socket path is stored as its member's name, by which
+    /// journals and `--cluster` know the earlier backups.
     BackupManifest.Source source(String name) {
         var environment = server.environment();
         return new BackupManifest.Source(
-                name,
+                ConnectionNames.isPath(name) ? environment.serverName() : name,
                 environment.certificateFingerprint(),
                 environment.server(),
                 environment.serverVersion(),
