@@ -5,6 +5,7 @@ import dev.pileus.desktop.forms.internal.FormColumns;
 import dev.pileus.desktop.forms.internal.FormEditor;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.forms.ConfigForm;
+import dev.pileus.model.internal.forms.KeyEffect;
 import dev.pileus.model.internal.forms.devices.DeviceDraft;
 import dev.pileus.model.internal.forms.devices.DeviceKind;
 import dev.pileus.model.internal.forms.devices.DeviceRow;
@@ -25,13 +26,18 @@ import javafx.scene.layout.VBox;
 /// @param ask opens the dialog of a device, whose name is empty if it is new
 record DeviceList(
         FormEditor editor, Messages messages, BiConsumer<Optional<String>, DeviceDraft> ask) {
-    private record Shown(List<DeviceRow> rows, boolean editable) {}
+    private record Shown(List<DeviceRow> rows, boolean editable, KeyEffect effect) {}
 
     Node open(Lifetime lifetime) {
         var list = new VBox();
         list.setId("devices");
         lifetime.follow(
-                editor.form().map(form -> new Shown(DeviceRow.of(form), editor.isEditable())),
+                editor.form()
+                        .map(form ->
+                                new Shown(
+                                        DeviceRow.of(form),
+                                        editor.isEditable(),
+                                        form.deviceEffect(true))),
                 shown -> {
                     list.getChildren().setAll(head(shown.editable()));
                     shown.rows()
@@ -83,7 +89,9 @@ record DeviceList(
                         Widgets.uncut(messages.text(DeviceRow.summary(device.options()))),
                         Widgets.uncut(messages.text(device.origin(form().subject())), "form-note"),
                         Widgets.uncut(
-                                device.isChanged() ? messages.text(pending) : "", "form-note"),
+                                (device.isChanged() ? messages.text(pending) + " · " : "")
+                                        + messages.text(device.effect(form()).text()),
+                                "form-note"),
                         actions),
                 "form-ruled");
     }

@@ -99,7 +99,7 @@ final class KeyRow {
         boolean read = editor.isRead(field);
         boolean locked = !read || editor.refusal().isPresent();
         input.show(row.value());
-        input.setPlaceholder(read ? messages.text(row.placeholder()) : "");
+        input.setPlaceholder(read ? messages.text(form.placeholder(field)) : "");
         if (input() instanceof TextInputControl text) {
             text.setEditable(!locked);
         } else {

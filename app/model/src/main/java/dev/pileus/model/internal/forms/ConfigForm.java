@@ -2,6 +2,7 @@ package dev.pileus.model.internal.forms;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Profile;
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
 import dev.pileus.model.internal.resource.SharedConfig.Section;
@@ -193,6 +194,47 @@ public final class ConfigForm {
                 describes
                         ? KeyEffect.AT_ONCE
                         : KeyEffect.of(target.scope(), key, instances, image.warnings()));
+    }
+
+    /// Returns what applies while a field is empty; may be empty text.
+    public Phrase placeholder(Field field) {
+        var key = field.key();
+        boolean sizes = key.matches("limits\\.(cpu|memory)");
+        boolean limit =
+                switch (target.scope()) {
+                    case INSTANCE -> sizes || key.equals("limits.processes");
+                    case PROJECT -> key.startsWith("limits.");
+                    case NETWORK, STORAGE -> false;
+                };
+        if (!limit
+                || inherited.containsKey(field)
+                || !availableProfiles().containsAll(profiles())) {
+            return row(field).placeholder();
+        }
+        // A virtual machine without these keys gets a default size.
+        return sizes
+                        && (subject() instanceof Entity.Profile
+                                || instances.stream().anyMatch(Instance::isVirtualMachine))
+                        && target.scope() == FormTarget.Scope.INSTANCE
+                ? Phrase.of("forms.unlimited.containers", key.equals("limits.cpu") ? "1" : "1GiB")
+                : Phrase.of("forms.unlimited");
+    }
+
+    /// Returns when a device that is added, changed or removed takes effect.
+    ///
+    /// @param hotplug whether servers attach its kind to a running instance
+    public KeyEffect deviceEffect(boolean hotplug) {
+        var running =
+                instances.stream().filter(one -> one.statusCode() != StatusCode.STOPPED).toList();
+        if (running.isEmpty()) {
+            return KeyEffect.NEXT_START;
+        }
+        if (!hotplug) {
+            return KeyEffect.UNSTATED;
+        }
+        return running.stream().anyMatch(Instance::isVirtualMachine)
+                ? KeyEffect.HOTPLUG
+                : KeyEffect.AT_ONCE;
     }
 
     private Phrase fallback(Field field) {

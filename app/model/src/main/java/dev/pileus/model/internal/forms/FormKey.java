@@ -8,6 +8,7 @@ import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Describes one key of a form.
@@ -83,7 +84,8 @@ public record FormKey(
         return type.equals("size") || type.equals("memory");
     }
 
-    /// Converts typed text to what servers accept, such as `1.5 GiB` to `1536MiB`.
+    /// Converts typed text to what servers accept, such as `1.5 GiB` to `1536MiB`. A decimal unit
+    /// stays decimal.
     public String normalized(String typed) {
         var text = typed.strip();
         if (!isSize()) {
@@ -91,9 +93,14 @@ public record FormKey(
         }
         var compact = text.replace(" ", "");
         var bytes = Sizes.parsePreseed(text);
-        return ByteSizes.isValid(compact) || bytes.orElse(0) < MIB
-                ? compact
-                : Sizes.formatPreseed(bytes.getAsLong() / MIB * MIB) + "iB";
+        if (ByteSizes.isValid(compact) || bytes.orElse(0) < MIB) {
+            return compact;
+        }
+        var upper = compact.toUpperCase(Locale.ROOT);
+        if (upper.matches("[\\d.]+[MGTP]B")) {
+            return upper.contains(".") ? bytes.getAsLong() / 1_000_000 + "MB" : upper;
+        }
+        return Sizes.formatPreseed(bytes.getAsLong() / MIB * MIB) + "iB";
     }
 
     /// Returns why a value cannot be meant. Leaves the types of the metadata to the server, which

@@ -269,6 +269,8 @@ class ConfigFormTest {
         "1.5 GiB,1536MiB,true",
         "2g,2GiB,true",
         "1GB,1GB,true",
+        "2 gb,2GB,true",
+        "1.5 GB,1500MB,true",
         "50 %,50%,true",
         "16,16,false",
         "lots,lots,false"
@@ -277,6 +279,28 @@ class ConfigFormTest {
         var key = form(clean).row(MEMORY).key();
         assertThat(key.normalized(typed)).isEqualTo(sent);
         assertThat(key.problem(sent).isEmpty()).isEqualTo(valid);
+    }
+
+    @Test
+    void saysWhatAnEmptyLimitMeans() {
+        var processes = Field.ofKey("limits.processes");
+        assertThat(ENGLISH.text(form(clean).placeholder(processes))).isEqualTo("no limit");
+        assertThat(form(clean).placeholder(MEMORY))
+                .isEqualTo(form(clean).row(MEMORY).placeholder());
+        var bare = clean.withProfiles(List.of());
+        assertThat(ENGLISH.text(form(bare).placeholder(MEMORY))).isEqualTo("no limit");
+        image = image(Instance.VIRTUAL_MACHINE, StatusCode.RUNNING);
+        assertThat(ENGLISH.text(form(bare).placeholder(MEMORY))).isEqualTo("no limit (VMs: 1GiB)");
+    }
+
+    @Test
+    void saysWhenADeviceTakesEffect() {
+        assertThat(form(clean).deviceEffect(true)).isEqualTo(KeyEffect.AT_ONCE);
+        assertThat(form(clean).deviceEffect(false)).isEqualTo(KeyEffect.UNSTATED);
+        image = image(Instance.VIRTUAL_MACHINE, StatusCode.RUNNING);
+        assertThat(form(clean).deviceEffect(true)).isEqualTo(KeyEffect.HOTPLUG);
+        image = image(Instance.CONTAINER, StatusCode.STOPPED);
+        assertThat(form(clean).deviceEffect(true)).isEqualTo(KeyEffect.NEXT_START);
     }
 
     @Test

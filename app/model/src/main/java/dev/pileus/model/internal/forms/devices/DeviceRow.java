@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.forms.devices;
 
 import dev.pileus.model.internal.forms.ConfigForm;
+import dev.pileus.model.internal.forms.KeyEffect;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -59,6 +60,15 @@ public record DeviceRow(
 
     public boolean isRemoved() {
         return own.isEmpty() && inherited.isEmpty();
+    }
+
+    /// Returns when a change of this device takes effect.
+    public KeyEffect effect(ConfigForm form) {
+        return form.deviceEffect(
+                switch (DeviceKind.of(options())) {
+                    case VOLUME, NEW_VOLUME, HOST_PATH, NIC, PROXY -> true;
+                    case ROOT, GPU, OTHER -> false;
+                });
     }
 
     public boolean isRoot() {
