@@ -27,6 +27,9 @@ import javafx.util.Duration;
 final class ScreenToolbar {
     private static final String SECTION = "guestLayout";
 
+    /// The most characters that are pasted without a warning; one line is easily checked.
+    private static final int SHORT_TEXT = 80;
+
     private final Messages messages;
     private final FlowPane bar = new FlowPane(8, 6);
     private final Button attention;
@@ -40,6 +43,7 @@ final class ScreenToolbar {
     private Optional<ScreenKeyboard> keyboard = Optional.empty();
     private Optional<Phrase> warning = Optional.empty();
     private String hint = "";
+    private String announced = "";
 
     /// Creates the controls.
     ///
@@ -124,7 +128,13 @@ final class ScreenToolbar {
         var text = Clipboard.getSystemClipboard().getString();
         if (text == null || text.isEmpty()) {
             warn(Phrase.of("screen.paste.empty"));
+        } else if (text.length() > SHORT_TEXT && !text.equals(announced)) {
+            // SPICE acknowledges no key, and a stalled guest's keyboard drops what it cannot
+            // buffer.
+            announced = text;
+            warn(Phrase.of("screen.paste.inexact", text.length()));
         } else {
+            announced = "";
             target.paste(text);
         }
     }

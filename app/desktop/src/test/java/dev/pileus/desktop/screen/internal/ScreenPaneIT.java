@@ -127,6 +127,13 @@ class ScreenPaneIT {
         assertInput("+bracket_left -bracket_left +ro -ro +shift +yen -yen -shift");
 
         Desktop.act(() -> {
+            paste("z".repeat(81));
+            assertThat(text("#screen-status")).contains("Nothing was typed yet", "81");
+            fire("#screen-paste");
+            fire("#screen-paste");
+        });
+        assertInput("+z -z");
+        Desktop.act(() -> {
             paste("abc");
             fire("#screen-paste");
         });
