@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Product;
 import dev.pileus.client.Endpoint;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
@@ -175,6 +176,11 @@ class OwnWorkIT {
         window.click("#plan-acknowledgement");
         window.click("#plan-run");
         await().atMost(TIMEOUT).until(() -> Files.exists(started));
+        var open =
+                FxThread.ask(() ->
+                        window.console().current().orElseThrow().context().shell().activityOpen());
+        assertThat(FxThread.<Boolean>ask(open::get)).isTrue();
+        Desktop.act(() -> open.set(false));
         cluster.launchDaemon("m1");
         window.awaitNotice("The database works again");
     }

@@ -40,13 +40,12 @@ public final class RepairActions {
                         Phrase.of("repair.do"),
                         MaterialDesignD.DATABASE_COG,
                         Entity.Console.class::isInstance,
-                        _ ->
-                                context.<StepPlan>ask(
-                                        wizard::apply,
-                                        plan ->
-                                                context.plans()
-                                                        .propose(
-                                                                new Entity.Cluster(""),
-                                                                () -> plan))));
+                        _ -> context.<StepPlan>ask(wizard::apply, plan -> propose(plan, context))));
+    }
+
+    private static void propose(StepPlan plan, ClusterContext context) {
+        // The notice about the unreadable cluster would cover the progress in the folded pane.
+        context.shell().activityOpen().set(true);
+        context.plans().propose(new Entity.Cluster(""), () -> plan);
     }
 }
