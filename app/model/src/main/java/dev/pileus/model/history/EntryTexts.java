@@ -15,13 +15,17 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// Builds the localised texts of history entries.
 public final class EntryTexts {
     /// The maximum number of changes or counts that an entry's summary lists.
     private static final int NAMED = 3;
+
+    private static final Pattern DEVICE_TYPE = Pattern.compile("devices\\.([^.]+)\\.type");
 
     private EntryTexts() {}
 
@@ -73,7 +77,7 @@ public final class EntryTexts {
         if (entry.content() instanceof Gap gap) {
             for (var one : gap.differences()) {
                 var title = difference(one.subject(), one.type());
-                var changes = one.changes().stream().map(EntryTexts::change).toList();
+                var changes = changes(one.changes());
                 lines.add(
                         changes.isEmpty()
                                 ? title
@@ -156,8 +160,7 @@ public final class EntryTexts {
         return switch (entry.content()) {
             case Reported _ when WorkEntries.isWork(entry) ->
                     WorkEntries.detail(entry).stream().toList();
-            case Reported _, Observed _ ->
-                    entry.changes().stream().map(EntryTexts::change).toList();
+            case Reported _, Observed _ -> changes(entry.changes());
             case LeaderChange(var before) -> List.of(Phrase.of("activity.led", before));
             case Gap gap -> net(gap);
             case FailedOperation(var _, var _, var error) when error.isEmpty() ->
@@ -179,6 +182,42 @@ public final class EntryTexts {
             parts.add(Phrase.of("history.net." + code(count.type()), things, count.number()));
         }
         return parts.isEmpty() ? List.of(Phrase.of("history.net.none")) : parts;
+    }
+
+    /// Describes changed values, and a device that was added or removed as one change.
+    private static List<Phrase> changes(List<ValueChange> changes) {
+        var texts = new ArrayList<Phrase>();
+        var left = new LinkedHashSet<>(changes);
+        for (var type : changes) {
+            var device = DEVICE_TYPE.matcher(type.key());
+            boolean added = type.before().isEmpty();
+            if (device.matches() && !type.hidden() && (added || type.after().isEmpty())) {
+                var prefix = "devices." + device.group(1) + ".";
+                var options = new ArrayList<Phrase>();
+                for (var one : changes) {
+                    if (one.key().startsWith(prefix)
+                            && !one.hidden()
+                            && (added ? one.before() : one.after()).isEmpty()
+                            && left.remove(one)
+                            && !one.equals(type)) {
+                        options.add(
+                                Phrase.verbatim(
+                                        one.key().substring(prefix.length())
+                                                + " "
+                                                + one.before()
+                                                + one.after()));
+                    }
+                }
+                options.addFirst(Phrase.verbatim(type.before() + type.after()));
+                texts.add(
+                        Phrase.of(
+                                added ? "history.device.added" : "history.device.removed",
+                                device.group(1),
+                                new Phrase.Joined(", ", options)));
+            }
+        }
+        left.forEach(one -> texts.add(change(one)));
+        return texts;
     }
 
     private static Phrase change(ValueChange change) {
@@ -203,12 +242,7 @@ public final class EntryTexts {
                     ? EventNames.action(action)
                     : Phrase.of("history.sentence", EventNames.action(action), name);
         }
-        var object =
-                Phrase.of(
-                        "history.noun." + noun,
-                        name.replaceFirst("/(snapshots|backups|logs)/", "/")
-                                .replaceFirst("/files$|^aliases/", ""));
-        return Phrase.of("history.verb." + verb, object);
+        return Phrase.of("history.verb." + verb, Phrase.of("history.noun." + noun, name));
     }
 
     private static String name(HistorySubject subject) {

@@ -133,7 +133,8 @@ public final class EventNames {
         return subject.kind() == HistorySubject.Kind.OTHER
                         && HistorySubject.registered(name).isPresent()
                 ? name.replaceAll("[^/]+/([^/]+)", "$1")
-                : name;
+                : name.replaceFirst("/(snapshots|backups|logs|files)/?$|^aliases/", "")
+                        .replaceFirst("/(snapshots|backups|logs)/", "/");
     }
 
     /// Shortens the fingerprints in a name to 12 digits, as the stock client does.

@@ -2,11 +2,15 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.internal.resource.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Tone;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +54,44 @@ class EventNamesTest {
     void namesAResourceWithoutItsCollection() {
         assertThat(EventNames.name(HistorySubject.of("/1.0/network-acls/web", "default")))
                 .isEqualTo("web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "web-2/backups,web-2",
+        "web-2/backups/,web-2",
+        "web-2/snapshots/old,web-2/old",
+        "web-2/files,web-2"
+    })
+    void namesAPartOfAnInstanceWithoutItsCollection(String path, String name) {
+        assertThat(EventNames.name(HistorySubject.of("/1.0/instances/" + path, "default")))
+                .isEqualTo(name);
+    }
+
+    @Test
+    void namesAnAddedDeviceAsOneChange() {
+        var changes =
+                List.of(
+                        new ValueChange("devices.data.path", "", "/data", false),
+                        new ValueChange("devices.data.source", "", "data", false),
+                        new ValueChange("devices.data.type", "", "disk", false),
+                        new ValueChange("devices.root.size", "1GiB", "2GiB", false));
+        var entry =
+                new RecordedEntry(
+                        1,
+                        Instant.EPOCH,
+                        Tone.NEUTRAL,
+                        new RecordedEntry.Reported("instance-updated"),
+                        HistorySubject.of("/1.0/instances/db", "default"),
+                        "",
+                        RecordedEntry.Author.UNKNOWN,
+                        changes);
+
+        assertThat(
+                        new Messages(Language.ENGLISH, Clock.systemUTC())
+                                .text(EntryTexts.summary(entry)))
+                .isEqualTo(
+                        "device “data” added (disk, path /data, source data) · devices.root.size 1GiB → 2GiB");
     }
 
     private static String text(String action, Language language) {

@@ -62,7 +62,7 @@ final class CopiesTable {
 
     private static List<Column<NewestCopy>> columns() {
         return List.of(
-                Column.of("name", one -> one.item().label()),
+                Column.word("name", one -> one.item().title(), one -> one.item().label()),
                 Column.word("copy", CopiesTable::taken, _ -> ""),
                 Column.word("consistency", CopiesTable::capture, _ -> "")
                         .dotted(one -> isOneMoment(one) ? Tone.OK : Tone.CAUTION),

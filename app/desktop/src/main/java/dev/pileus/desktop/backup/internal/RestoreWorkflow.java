@@ -132,7 +132,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
         if (item.isPresent()) {
             var one =
                     form.part()
-                            .section(Phrase.of("backups.restore.name", item.get().label()))
+                            .section(Phrase.of("backups.restore.name", item.get().title()))
                             .text("restore-name", name, Phrase.verbatim(item.get().name()))
                             .note(Phrase.of("backups.restore.name.note"));
             if (item.get().kind() == BackupItem.Kind.INSTANCE) {

@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupItem.Kind;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -56,6 +57,10 @@ record BackupCandidate(
 
     String label() {
         return BackupItem.label(kind(), project, pool, name, member);
+    }
+
+    Phrase title() {
+        return BackupItem.title(kind(), project, pool, name, member);
     }
 
     String uuid() {

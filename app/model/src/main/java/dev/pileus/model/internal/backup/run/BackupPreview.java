@@ -73,7 +73,7 @@ public record BackupPreview(
         var size = room.sizes().get(one.label());
         return new PlanSheet.Row(
                 one.label(),
-                one.label(),
+                messages.text(one.title()),
                 messages.text(
                         one.volume() == null ? "backup.plan.instance" : "backup.plan.volume",
                         one.running() && !capture.refused().containsKey(one.label()) ? 1 : 0,

@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.base.internal.FileNames;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.text.Phrase;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -116,6 +117,22 @@ public record BackupItem(
     /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.
     public String label() {
         return label(kind, project, pool, name, member);
+    }
+
+    /// Returns the label of an instance, and describes a volume in words.
+    public Phrase title() {
+        return title(kind, project, pool, name, member);
+    }
+
+    public static Phrase title(Kind kind, String project, String pool, String name, String member) {
+        return kind == Kind.INSTANCE
+                ? Phrase.verbatim(label(kind, project, pool, name, member))
+                : Phrase.of(
+                        "backup.volume.title",
+                        project + "/" + name,
+                        pool,
+                        member.isEmpty() ? 0 : 1,
+                        member);
     }
 
     public static String label(Kind kind, String project, String pool, String name, String member) {
