@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.JoinTokenCalls;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -42,7 +43,8 @@ class MarksIT {
     void aClusterHasANameOfItsOwnThatCanBeChanged(PileusCluster pileus) throws Exception {
         try (var window = open(pileus)) {
             var context = FxThread.ask(() -> window.console().current().orElseThrow().context());
-            assertThat(FxThread.ask(context::clusterName)).matches("cluster-[0-9a-f]{4}");
+            assertThat(ConnectionNames.obvious(context.connection()))
+                    .matches("cluster-[0-9a-f]{4}");
 
             window.run("connect.rename");
             window.type("#connect-book-name-0", "tokyo");

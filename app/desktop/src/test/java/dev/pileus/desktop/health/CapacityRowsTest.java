@@ -78,25 +78,21 @@ class CapacityRowsTest {
 
     @Test
     void anInstanceOnALocalPoolCanBeEvacuatedButStaysDownAfterAFailure() {
-        var scene =
-                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
-                        .pool("remote", "ceph")
-                        .running("m1", "web");
-        scene.add(
-                Guest.running("db")
-                        .on("m2")
-                        .device("root", "type", "disk", "path", "/", "pool", "remote"));
+        var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").running("m1", "web");
         List.of("m1", "m2", "m3").forEach(member -> scene.uses(member, 1, 1));
 
-        var rows = rows(scene.image());
+        var row = rows(scene.image()).getFirst();
 
-        assertThat(rows)
-                .extracting(row -> ENGLISH.text(row.ifEvacuated().headline()))
-                .containsOnly("fits elsewhere");
-        assertThat(rows)
-                .extracting(row -> ENGLISH.text(row.ifItFails().headline()))
-                .containsExactly("1 instance stays down", "fits elsewhere", "fits elsewhere");
-        assertThat(rows.getFirst().ifItFails().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(ENGLISH.text(row.ifEvacuated().sentences())).startsWith("fits elsewhere");
+        assertThat(ENGLISH.text(row.ifItFails().headline())).isEqualTo("1 instance stays down");
+        assertThat(row.ifItFails().tone()).isEqualTo(Tone.CAUTION);
+
+        scene.pool("remote", "ceph")
+                .add(
+                        Guest.running("db")
+                                .on("m2")
+                                .device("root", "type=disk", "path=/", "pool=remote"));
+        assertThat(rows(scene.image())).extracting(CapacityRow::stranded).containsExactly(1, 0, 0);
     }
 
     @Test

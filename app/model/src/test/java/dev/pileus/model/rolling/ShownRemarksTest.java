@@ -48,7 +48,7 @@ class ShownRemarksTest {
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
                         .running("m1", "db", "web")
                         .uses("m1", 1, 1);
-        scene.status("Evacuated", "m2").silent("m3");
+        scene.status("Evacuated", "m2").status("Offline", "m3");
         var plan = RollingPlan.of(FakeConsole.request(Job.REBOOT, List.of("m1")), scene.image());
 
         var shown =
@@ -57,7 +57,6 @@ class ShownRemarksTest {
                                 .flatMap(List::stream)
                                 .toList());
 
-        System.out.println("SHOWN " + String.join("\nSHOWN ", shown));
         assertThat(shown.getFirst()).contains("only 1 of 3 voters");
         assertThat(shown)
                 .filteredOn(text -> text.contains("db") || text.contains("No other member"))

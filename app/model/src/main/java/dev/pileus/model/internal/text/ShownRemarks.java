@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Arranges the remarks of a plan for display: the worst first, and each cause once. Plans and
@@ -24,10 +25,21 @@ public final class ShownRemarks {
     public static List<Remark> of(List<Remark> remarks, Messages messages) {
         var causes = new LinkedHashMap<Object, List<Remark>>();
         var seen = new HashSet<String>();
+        var homeless =
+                remarks.stream()
+                        .filter(one ->
+                                argument(one.detail(), "plan.caution.nowhere.stops").isPresent())
+                        .flatMap(one -> argument(one.headline(), "plan.caution.nowhere").stream())
+                        .collect(Collectors.toSet());
         remarks.stream()
                 .sorted(
                         Comparator.comparingInt(one ->
                                 one.tone() == Tone.DANGER ? 0 : one.tone() == Tone.CAUTION ? 1 : 2))
+                // The remark that they have nowhere to go also says that these instances stop.
+                .filter(one ->
+                        argument(one.headline(), "plan.caution.stops")
+                                .filter(homeless::contains)
+                                .isEmpty())
                 .filter(one -> seen.add(messages.text(one.sentences())))
                 .forEach(one ->
                         causes.computeIfAbsent(cause(one, messages), _ -> new ArrayList<>())
