@@ -142,9 +142,10 @@ class ConnectWizardIT {
             window.photograph("socket");
             window.next();
             window.awaitShown("#connect-name");
-            assertThat(window.text("#connect-name")).isEqualTo("m2");
+            var name = window.text("#connect-name");
+            assertThat(name).matches("cluster-[0-9a-f]{4}");
             window.next();
-            assertThat(window.awaitOpened().entry().name()).isEqualTo("m2");
+            assertThat(window.awaitOpened().entry().name()).isEqualTo(name);
         }
 
         @Test
