@@ -92,7 +92,9 @@ final class ArchiveWriting {
             }
             count += length;
             // Lets other virtual threads run, such as those that end a pause.
-            Thread.yield();
+            if (Thread.currentThread().isVirtual()) {
+                Thread.yield();
+            }
         }
 
         @Override
