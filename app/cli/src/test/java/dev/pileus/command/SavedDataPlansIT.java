@@ -39,7 +39,7 @@ class SavedDataPlansIT {
         saved.run(0, "backup", "run", "--connect=a", "--to=" + folder, "-o", file("backup"));
         assertThat(folder).doesNotExist();
         assertThat(saved.run(0, "apply", file("backup"), "--yes"))
-                .contains("is complete", "holds every file");
+                .contains("is complete", "is stored, in its recorded size");
 
         String[] restore = {
             "backup",
