@@ -140,12 +140,14 @@ class BackupExtractTest {
     void keepsFilesOfADamagedArchiveOnlyOnRequest() throws IOException {
         Files.writeString(archive(), Files.readString(archive()).replace("second", "broken"));
 
+        var advice = "--backup " + ID + " --keep-damaged";
         var refused = extract("--instance=web /etc/hosts --output=PLACE");
         assertThat(refused.status()).isOne();
-        assertThat(refused.err()).contains("does not match its checksum", "--keep-damaged");
+        assertThat(refused.err()).contains("does not match its checksum", advice);
+        assertThat(new BackupFolder(backups).files(ID).isMarked()).isTrue();
         assertThat(place).isEmptyDirectory();
 
-        var kept = extract("--instance=web /etc/hosts --output=PLACE --keep-damaged");
+        var kept = extract("--instance=web /etc/hosts --output=PLACE " + advice);
         assertThat(kept.status()).isOne();
         assertThat(kept.err()).contains("may be wrong or incomplete");
         assertThat(place.resolve("hosts")).hasContent("first");

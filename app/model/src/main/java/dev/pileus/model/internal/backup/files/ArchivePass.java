@@ -36,7 +36,7 @@ final class ArchivePass {
         this.progress = progress;
     }
 
-    /// Reads an archive, and returns its damage if it has any.
+    /// Reads an archive, and returns its damage if it has any. The backup is then marked.
     ///
     /// @param progress receives the stored bytes read so far, and may throw to cancel
     /// @throws IOException only from the visitor
@@ -45,15 +45,22 @@ final class ArchivePass {
     static Optional<Phrase> read(ItemArchive archive, LongConsumer progress, Visitor visitor)
             throws IOException {
         try (var _ = archive.backup().hold()) {
-            InputStream input;
-            try {
-                input = archive.backup().file(archive.item()).open();
-            } catch (IOException missing) {
-                return Optional.of(unreadable(archive, missing));
-            }
-            try (input) {
-                return new ArchivePass(archive, input, progress).run(visitor);
-            }
+            var damage = openAndRun(archive, progress, visitor);
+            damage.ifPresent(_ -> archive.backup().mark(true));
+            return damage;
+        }
+    }
+
+    private static Optional<Phrase> openAndRun(
+            ItemArchive archive, LongConsumer progress, Visitor visitor) throws IOException {
+        InputStream input;
+        try {
+            input = archive.backup().file(archive.item()).open();
+        } catch (IOException missing) {
+            return Optional.of(unreadable(archive, missing));
+        }
+        try (input) {
+            return new ArchivePass(archive, input, progress).run(visitor);
         }
     }
 
