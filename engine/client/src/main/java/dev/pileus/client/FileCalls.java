@@ -1,6 +1,5 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.sftp.SftpClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,11 +67,13 @@ public final class FileCalls {
     private final Calls calls;
     private final String project;
     private final String instance;
+    private final InstanceSftp sftp;
 
     FileCalls(Calls calls, String project, String instance) {
         this.calls = calls;
         this.project = project;
         this.instance = instance;
+        this.sftp = new InstanceSftp(calls, project, instance);
     }
 
     /// The metadata of a file, directory or symbolic link.
@@ -227,16 +228,7 @@ public final class FileCalls {
     ///
     /// @param entry the result of [#stat] for the path
     public boolean isSpecial(String path, Entry entry) {
-        if (!entry.type().equals("file") || entry.size().orElse(0) > 0) {
-            return false;
-        }
-        try {
-            return !sftp(socket -> new SftpClient(socket).isRegularFile(path));
-        } catch (ClientException unknown) {
-            // Treats the path as a regular file if SFTP fails; the subsequent read reports the
-            // error.
-            return false;
-        }
+        return entry.type().equals("file") && entry.size().orElse(0) <= 0 && sftp.isSpecial(path);
     }
 
     /// Downloads a file.
@@ -291,7 +283,7 @@ public final class FileCalls {
         fill(temporary, content, entry);
         boolean renamed = false;
         try {
-            renamed = sftp(socket -> new SftpClient(socket).replace(path, temporary));
+            renamed = sftp.replace(path, temporary);
             return renamed;
         } finally {
             if (!renamed) {
@@ -303,19 +295,7 @@ public final class FileCalls {
     /// Opens a connection to the instance's SFTP endpoint, hands it to `session`, and closes it. An
     /// `UncheckedIOException` of the session counts as a failure of the connection.
     public void overSftp(Consumer<Socket> session) {
-        sftp(socket -> {
-            try {
-                session.accept(socket);
-                return true;
-            } catch (UncheckedIOException failure) {
-                throw Objects.requireNonNull(failure.getCause());
-            }
-        });
-    }
-
-    private boolean sftp(Transfer.Conversation conversation) {
-        var request = ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
-        return new Transfer(calls, request).upgrade("sftp", conversation);
+        sftp.open(session);
     }
 
     /// Creates an empty file; returns false if the directory does not allow new files.

@@ -1,0 +1,39 @@
+package dev.pileus.client;
+
+import dev.pileus.client.internal.sftp.SftpClient;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/// `/1.0/instances/NAME/sftp`, for [FileCalls]. Each call has its own connection.
+record InstanceSftp(Calls calls, String project, String instance) {
+    /// Returns false if SFTP fails; the subsequent read reports the error.
+    boolean isSpecial(String path) {
+        try {
+            return !converse(socket -> new SftpClient(socket).isRegularFile(path));
+        } catch (ClientException unknown) {
+            return false;
+        }
+    }
+
+    boolean replace(String path, String temporary) {
+        return converse(socket -> new SftpClient(socket).replace(path, temporary));
+    }
+
+    void open(Consumer<Socket> session) {
+        converse(socket -> {
+            try {
+                session.accept(socket);
+                return true;
+            } catch (UncheckedIOException failure) {
+                throw Objects.requireNonNull(failure.getCause());
+            }
+        });
+    }
+
+    private boolean converse(Transfer.Conversation conversation) {
+        var request = ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
+        return new Transfer(calls, request).upgrade("sftp", conversation);
+    }
+}
