@@ -3,6 +3,9 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.job.SystemJob;
+import dev.pileus.model.internal.backup.location.BackupStores;
+import dev.pileus.model.internal.backup.proof.ProofResult;
+import dev.pileus.model.internal.backup.proof.ProofResults;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
@@ -61,6 +64,10 @@ class BackupResticIT {
             asksForAnotherPassword(window);
             window.awaitSaid("1 archive");
             inspect(window, "list");
+            window.click("#backup-copies-files");
+            window.awaitSaid("sbin");
+            window.photograph("backups-restic-files");
+            window.click("#files-close");
 
             SampleBackups.openRow(window, 0);
             window.click("#backup-verify");
@@ -76,6 +83,7 @@ class BackupResticIT {
             window.click("#wizard-next");
             runPlan(window, "Restored 1 archive");
             assertThat(cluster.client("config", "get", "web", "user.note")).isEqualTo("kept");
+            givesNoVerdictWithoutTheRepository(window);
         }
     }
 
@@ -101,6 +109,18 @@ class BackupResticIT {
         window.awaitSaid("The schedule is enabled");
         window.click("#wizard-cancel");
         window.awaitSaid("Enabled ·");
+    }
+
+    private void givesNoVerdictWithoutTheRepository(LiveConsole window) throws IOException {
+        window.click("#backup-test");
+        window.click("#wizard-next");
+        window.awaitClickable("#plan-cancel");
+        Files.move(nas.resolve("restic"), nas.resolve("away"));
+        runPlan(window, "did not finish");
+        var store = BackupStores.of("restic:" + nas.resolve("restic"), settings);
+        assertThat(ProofResults.of(settings, store).read())
+                .extracting(ProofResult::verdict)
+                .containsExactly(ProofResult.Verdict.STARTED);
     }
 
     private static void prunes(LiveConsole window) {

@@ -80,10 +80,12 @@ final class ProofRun {
                     .found(ResultFinding.holds(Phrase.of("proof.readback", trials.size())));
         }
         var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
+        boolean unfinished = verdicts.size() < trials.size() && passed + started == verdicts.size();
+        var failure = unfinished ? "proof.unfinished" : "proof.failed";
         remarks.addFirst(
                 new Remark(
                         done ? Tone.OK : Tone.DANGER,
-                        Phrase.of(done ? "proof.done" : "proof.failed", backup.id()),
+                        Phrase.of(done ? "proof.done" : failure, backup.id()),
                         counts));
         return new Outcome(done, remarks.stream().distinct().toList(), states, Optional.empty());
     }
