@@ -93,6 +93,23 @@ class KeepApartIT {
     }
 
     @Test
+    void aCopyOnAnotherMemberWarnsFirstAndHasTheKey(IncusCluster cluster) throws Exception {
+        cluster.client("init", RealCluster.IMAGE, "db-1", "-c", DB, "--target", "m1");
+        cluster.client("config", "set", "web-1", DB);
+        try (var window = LiveConsole.on(cluster, settings, KeepApartIT::isRead)) {
+            window.act("instance.copy", new Entity.Instance("default", "db-1"));
+            window.type("#instance-name", "twin");
+            window.choose("#instance-target", "m2");
+            window.click("#wizard-next");
+            window.awaitSaid("twin, web-1 would share the member m2");
+            window.click("#plan-run");
+            window.awaitNotice("Created twin");
+        }
+
+        assertThat(cluster.client("config", "get", "twin", ApartRules.KEY).strip()).isEqualTo("db");
+    }
+
+    @Test
     void theExampleScriptletSpreadsLaunchesOfTheStockClient(IncusCluster cluster) {
         cluster.client("config", "set", ScriptletSetup.KEY + "=" + ScriptletExample.APART.source());
         for (var name : List.of("db-1", "db-2", "db-3")) {

@@ -216,7 +216,37 @@ public record InstanceCreation(
                 }
             }
             OperationWaiter.finish(
-                    server, server.instances().create(project, wanted, target), TIMEOUT);
+                    server, server.instances().create(project, complete(server), target), TIMEOUT);
+        }
+
+        /// Adds the original's own keys and devices to a copy, as the stock clients do: a server
+        /// that copies from another member takes them from the request alone.
+        private NewInstance complete(ServerApi server) {
+            var source = wanted.source();
+            if (!source.type().equals("copy") || source.source().contains("/")) {
+                return wanted;
+            }
+            var home = source.project().isEmpty() ? project : source.project();
+            var original = server.instances().get(home, source.source()).value();
+            var config = new TreeMap<>(original.config());
+            config.keySet()
+                    .removeIf(key ->
+                            key.startsWith("volatile.") && !key.equals("volatile.base_image"));
+            config.putAll(wanted.config());
+            var devices = new TreeMap<>(original.devices());
+            devices.putAll(wanted.devices());
+            return new NewInstance(
+                    wanted.name(),
+                    wanted.type(),
+                    wanted.architecture(),
+                    source,
+                    config,
+                    devices,
+                    wanted.profiles(),
+                    wanted.ephemeral(),
+                    wanted.stateful(),
+                    wanted.description(),
+                    wanted.start());
         }
 
         @Override
