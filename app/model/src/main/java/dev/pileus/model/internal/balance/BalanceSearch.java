@@ -42,7 +42,7 @@ final class BalanceSearch {
     private boolean mayRestart;
 
     /// The number of members that cannot be evacuated, while memory is evened out.
-    private int lacking;
+    private long lacking;
 
     private record Choice(Item item, Host to) {}
 
@@ -74,13 +74,11 @@ final class BalanceSearch {
     }
 
     private void spreadReplicas(long least) {
-        for (var replicas : layout.rules) {
-            improve(
-                    () -> replicas.stream().filter(item -> isCrowded(item, least)),
-                    (item, to) ->
-                            item.spreads(to) < least ? 0 : item.spreads(to) + tieBreak(item, to),
-                    choice -> moves.add(choice.item, choice.to, Reason.APART));
-        }
+        var crowded = layout.replicas.stream().filter(item -> isCrowded(item, least)).toList();
+        improve(
+                () -> crowded.stream().filter(item -> isCrowded(item, least)),
+                (item, to) -> item.spreads(to) < least ? 0 : item.spreads(to) + evenness(item, to),
+                choice -> moves.add(choice.item, choice.to, Reason.APART));
     }
 
     private boolean isCrowded(Item item, long least) {
@@ -89,8 +87,7 @@ final class BalanceSearch {
 
     /// Moves other instances off a member that a replica should go to, but that is too full.
     private void clearForReplicas() {
-        layout.rules.stream()
-                .flatMap(List::stream)
+        layout.replicas.stream()
                 .filter(item -> mayMove(item) && isCrowded(item, 1))
                 .flatMap(item ->
                         layout.roomiest().stream()
@@ -163,7 +160,7 @@ final class BalanceSearch {
                             nearest(),
                             (item, to) -> {
                                 long gain = item.fits(to) ? before - with(item, to, shortfall) : 0;
-                                return gain > 0 ? gain + tieBreak(item, to) : 0;
+                                return gain > 0 ? gain + evenness(item, to) : 0;
                             });
             if (best.isEmpty()) {
                 return;
@@ -176,6 +173,8 @@ final class BalanceSearch {
 
     private void evenMemory() {
         lacking = layout.lacking().size();
+        moves.entries().forEach(one -> exchange(one.item()));
+        lacking = layout.lacking().size();
         improve(
                 () -> {
                     var hosts = layout.emptiest();
@@ -183,23 +182,62 @@ final class BalanceSearch {
                             .takeWhile(one -> one.share() - hosts.getFirst().share() > TOLERANCE)
                             .flatMap(one -> one.items.stream());
                 },
-                (item, to) -> isWorthwhile(item, to) ? item.evens(to) : 0,
-                choice -> {
-                    long after = with(choice.item, choice.to, () -> layout.lacking().size());
-                    boolean added =
-                            after <= lacking && moves.add(choice.item, choice.to, Reason.MEMORY);
-                    lacking = added ? (int) after : lacking;
-                    return added;
-                });
+                (item, to) -> isWorthwhile(item, to) ? 1 + evenness(item, to) : 0,
+                this::addUnlessRoomIsLost);
+    }
+
+    /// Replaces an instance's move by a better one from the same member, which may spare a move.
+    private void exchange(Item moved) {
+        var target = moved.at;
+        moved.place(moved.home);
+        long spread = moved.spreads(target);
+        double least = levels(moved, target) + LIVE_GAIN * LIVE_GAIN * moved.home.total;
+        var best =
+                best(
+                        moved.home.items.stream()
+                                .filter(one ->
+                                        one.at == one.home
+                                                && !one.pinned
+                                                && (moved.restarts || !one.restarts))
+                                .toList(),
+                        nearest(),
+                        (item, to) ->
+                                levels(item, to) > least && item.spreads(to) >= spread
+                                        ? 1 + evenness(item, to)
+                                        : 0);
+        moved.place(target);
+        best.ifPresent(choice -> {
+            var before = moves.entries();
+            if (moves.replace(moved, choice.item, choice.to) && layout.lacking().size() > lacking) {
+                moves.reset(before);
+            }
+        });
+    }
+
+    /// Returns by how much a move lowers the sum of used² / total, which is least when all members
+    /// use the same share of their memory.
+    private static double levels(Item item, Host to) {
+        return item.bytes * (2 * (item.at.share() - to.share()) - item.shift(to));
+    }
+
+    private boolean addUnlessRoomIsLost(Choice choice) {
+        long after = with(choice.item, choice.to, () -> layout.lacking().size());
+        boolean added = after <= lacking && moves.add(choice.item, choice.to, Reason.MEMORY);
+        lacking = added ? after : lacking;
+        return added;
     }
 
     /// Returns whether a move narrows the gap between two members by enough. On a member with many
     /// small instances, none of which does, half of an average instance is enough.
     private static boolean isWorthwhile(Item item, Host to) {
-        double gap = item.at.share() - to.share();
         double average = item.at.share() / item.at.items.size();
         double least = Math.min(item.restarts ? RESTART_GAIN : LIVE_GAIN, average);
-        return gap > TOLERANCE && gap - Math.abs(gap - item.shift(to)) >= least;
+        return item.at.share() - to.share() > TOLERANCE && narrows(item, to) >= least;
+    }
+
+    private static double narrows(Item item, Host to) {
+        double gap = item.at.share() - to.share();
+        return gap - Math.abs(gap - item.shift(to));
     }
 
     /// Attempts the move with the highest positive score until there is none.
@@ -258,8 +296,8 @@ final class BalanceSearch {
     }
 
     /// Returns a value between -0.5 and 0.5 that rises with the gain in evenness.
-    private static double tieBreak(Item item, Host to) {
-        return Math.atan(item.evens(to) / (1L << 34)) / Math.PI;
+    private double evenness(Item item, Host to) {
+        return Math.clamp(item.evens(to, layout.mean) / 4, -0.4, 0.4);
     }
 
     /// Returns a figure as it would be after a move.

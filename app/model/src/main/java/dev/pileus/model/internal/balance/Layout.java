@@ -27,8 +27,11 @@ final class Layout {
     /// The usable members, in the order of the image.
     final List<Host> hosts = new ArrayList<>();
 
-    final List<List<Item>> rules = new ArrayList<>();
+    final List<Item> replicas = new ArrayList<>();
     final boolean hasDomains;
+
+    /// The share of all usable memory that is in use.
+    final double mean;
 
     private final List<Host> byShare;
     private final List<Host> byFree;
@@ -42,12 +45,24 @@ final class Layout {
         final Set<Item> items = new TreeSet<>(Comparator.comparingInt(item -> item.index));
         long used;
 
-        private Host(int index, MemberImage member) {
+        /// Bounds on the needs of all instances that have ever been here.
+        private long largest;
+
+        private final BitSet commonTargets = new BitSet();
+
+        private Host(int index, MemberImage member, int members) {
+            commonTargets.set(0, members);
             this.index = index;
             name = member.name();
             domain = member.member().failureDomain();
             total = member.load().map(MemberLoad::memoryTotal).orElse(0L);
             used = member.load().map(MemberLoad::memoryUsed).orElse(0L);
+        }
+
+        private void add(Item item) {
+            items.add(item);
+            largest = Math.max(largest, item.needed);
+            commonTargets.and(item.targets);
         }
 
         double share() {
@@ -104,10 +119,11 @@ final class Layout {
             return crowding(at) - crowding(to);
         }
 
-        /// Returns by how much a move lowers the sum of used² / total, which is least when all
-        /// members use the same share of their memory.
-        double evens(Host to) {
-            return 2.0 * bytes * (at.share() - to.share()) - bytes * shift(to);
+        /// Returns by how much a move lowers the sum of the shares' squared distances from a mean.
+        double evens(Host to, double mean) {
+            double out = (double) bytes / at.total;
+            double in = (double) bytes / to.total;
+            return out * (2 * (at.share() - mean) - out) - in * (2 * (to.share() - mean) + in);
         }
 
         /// Returns by how much a move changes the difference between the two members' shares.
@@ -125,7 +141,7 @@ final class Layout {
             at.used -= bytes;
             at = to;
             at.used += bytes;
-            at.items.add(this);
+            at.add(this);
             count(1);
         }
 
@@ -140,7 +156,7 @@ final class Layout {
     Layout(ClusterImage image, Mobility mobility) {
         var all = new HashMap<String, Host>();
         for (var member : image.members()) {
-            var host = new Host(all.size(), member);
+            var host = new Host(all.size(), member, image.members().size());
             all.put(host.name, host);
             if (mobility.isUsable(host.name)) {
                 hosts.add(host);
@@ -149,7 +165,6 @@ final class Layout {
         var apart = ApartRules.of(image);
         var targets = new IdentityHashMap<Set<String>, BitSet>();
         var counts = new HashMap<ApartRules.Rule, Map<Object, Integer>>();
-        var replicas = new LinkedHashMap<ApartRules.Rule, List<Item>>();
         int index = 0;
         for (var instance : image.instances()) {
             var home = all.get(instance.location());
@@ -158,14 +173,18 @@ final class Layout {
                 var item = new Item(index++, instance, home, eligible, mobility);
                 for (var rule : apart.rules(instance)) {
                     item.counts.add(counts.computeIfAbsent(rule, _ -> new HashMap<>()));
-                    replicas.computeIfAbsent(rule, _ -> new ArrayList<>()).add(item);
+                }
+                if (!item.counts.isEmpty()) {
+                    replicas.add(item);
                 }
                 item.count(1);
-                home.items.add(item);
+                home.add(item);
             }
         }
-        rules.addAll(replicas.values());
         hasDomains = image.failureDomains().size() > 1;
+        mean =
+                hosts.stream().mapToDouble(one -> one.used).sum()
+                        / hosts.stream().mapToDouble(one -> one.total).sum();
         byShare = new ArrayList<>(hosts);
         byFree = new ArrayList<>(hosts);
     }
@@ -200,21 +219,12 @@ final class Layout {
 
     /// Returns whether each instance could have a member to itself, which spares the packing.
     private static boolean surelyFits(Host leaving, List<Host> roomiest) {
-        long largest = 0;
-        var kinds = new ArrayList<BitSet>();
-        for (var item : leaving.items) {
-            largest = Math.max(largest, item.needed);
-            if (!kinds.contains(item.targets)) {
-                kinds.add(item.targets);
-            }
-        }
         int wanted = leaving.items.size();
         for (var host : roomiest) {
-            if (wanted == 0 || host.free() < largest) {
+            if (wanted == 0 || host.free() < leaving.largest) {
                 break;
             }
-            wanted -=
-                    host != leaving && kinds.stream().allMatch(one -> one.get(host.index)) ? 1 : 0;
+            wanted -= host != leaving && leaving.commonTargets.get(host.index) ? 1 : 0;
         }
         return wanted == 0;
     }

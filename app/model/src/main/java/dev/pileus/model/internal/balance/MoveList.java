@@ -94,9 +94,15 @@ final class MoveList {
             item.place(to);
             return entries.add(entry);
         }
+        return replace(item, item, to);
+    }
+
+    /// Puts another move in the place of an instance's move, or else at the end. Returns false, and
+    /// changes nothing, if that is not possible.
+    boolean replace(Item moved, Item item, Host to) {
         var old = entries();
-        var others = old.stream().filter(one -> one.item != item).toList();
-        int index = old.stream().map(Entry::item).toList().indexOf(item);
+        var others = old.stream().filter(one -> one.item != moved).toList();
+        int index = old.stream().map(Entry::item).toList().indexOf(moved);
         var entry = Entry.of(item, to, old.get(index).move.reason());
         for (int position : List.of(index, others.size())) {
             var changed = new ArrayList<>(others);

@@ -66,15 +66,21 @@ public final class MoveForecast {
 
     /// Returns why a move must not follow the earlier ones; empty if it may.
     public List<Remark> obstacles(List<Move> earlier, Move move) {
-        return check(earlier, move).obstacles();
+        // Other members matter only to the cautions.
+        var members = Stream.of(move.from(), move.to()).flatMap(one -> image.member(one).stream());
+        return check(earlier, move, members.toList()).obstacles();
     }
 
     public ClusterImage after(List<Move> moves) {
-        return after(moves, image.instances().stream());
+        return after(moves, image.members(), image.instances().stream());
     }
 
     /// Treats the warnings of an ordinary move as obstacles, since Balance has other choices.
     Result check(List<Move> earlier, Move move) {
+        return check(earlier, move, image.members());
+    }
+
+    private Result check(List<Move> earlier, Move move, List<MemberImage> members) {
         var instance =
                 image.instance(move.instance())
                         .filter(one -> one.location().equals(move.from()))
@@ -85,7 +91,7 @@ public final class MoveForecast {
         if (mobility.isPinned(instance)) {
             return refused("balance.obstacle.pinned", move);
         }
-        var before = before(earlier, move, instance);
+        var before = before(earlier, move, instance, members);
         boolean grouped = PlacementGroups.Name.of(instance).isPresent();
         var targets =
                 grouped ? new EligibleMembers(before).of(instance) : mobility.targets(instance);
@@ -164,23 +170,25 @@ public final class MoveForecast {
 
     /// Returns the state before a move. Unless a scriptlet or a volume may concern any instance, it
     /// holds only the replicas and the instances of both members, so that a check stays cheap.
-    private ClusterImage before(List<Move> earlier, Move move, Instance instance) {
+    private ClusterImage before(
+            List<Move> earlier, Move move, Instance instance, List<MemberImage> members) {
         if (ScriptletSetup.saved(image).isSet()
                 || instance.expandedDevices().values().stream()
                         .anyMatch(one -> one.containsKey("source"))) {
             return after(earlier);
         }
-        var members = List.of(move.from(), move.to());
+        var ends = List.of(move.from(), move.to());
         var arrived =
                 earlier.stream()
-                        .filter(one -> members.contains(one.to()))
+                        .filter(one -> ends.contains(one.to()))
                         .flatMap(one -> image.instance(one.instance()).stream());
         var near = new LinkedHashMap<InstanceKey, Instance>();
-        Stream.of(members.stream().flatMap(this::on), arrived, rules.siblings(instance).stream())
+        Stream.of(ends.stream().flatMap(this::on), arrived, rules.siblings(instance).stream())
                 .flatMap(each -> each)
                 .forEach(one -> near.put(InstanceKey.of(one), one));
         return after(
                 earlier.stream().filter(one -> near.containsKey(one.instance())).toList(),
+                members,
                 near.values().stream());
     }
 
@@ -188,7 +196,8 @@ public final class MoveForecast {
         return residents.getOrDefault(member, List.of()).stream();
     }
 
-    private ClusterImage after(List<Move> moves, Stream<Instance> instances) {
+    private ClusterImage after(
+            List<Move> moves, List<MemberImage> members, Stream<Instance> instances) {
         var moved = new HashMap<InstanceKey, Instance>();
         var growth = new HashMap<String, Long>();
         for (var move : moves) {
@@ -204,7 +213,7 @@ public final class MoveForecast {
                 image.link(),
                 image.server(),
                 image.cluster(),
-                image.members().stream()
+                members.stream()
                         .map(one -> grown(one, growth.getOrDefault(one.name(), 0L)))
                         .toList(),
                 image.groups(),
