@@ -30,7 +30,7 @@ class ReplicaEvacuationTest {
         assertThat(answer()).isEqualTo(Answer.NO);
         var row = VerdictRow.of(SafeToReboot.verdict(scene.image(), "m1")).getFirst();
         assertThat(ENGLISH.text(row.ground()))
-                .contains("Every running replica of db is on m1: db1, db2.")
+                .contains("Every running replica of db is on m1: db1, db2.", "can interrupt db")
                 .doesNotContain("moves first");
     }
 

@@ -115,8 +115,8 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
 
     /// Returns a statement about the replicas of a service.
     ///
-    /// @param textKey of a headline with the instances, the members and the service; its `.detail`
-    ///   has the service
+    /// @param textKey of a headline with the instances, the members and the service; its key under
+    ///   `replicas.detail` has the service
     public static StartRisk ofReplicas(
             String textKey, String service, List<InstanceKey> instances, List<String> members) {
         return new StartRisk(
@@ -203,10 +203,11 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
                 Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", ");
         var members = Phrase.firstOf(targets, NAMED, ", ");
         if (cause.stage() == Stage.REPLICAS) {
+            var name = headline.substring(headline.indexOf('.') + 1);
             return new Remark(
                     ReplicaMove.isNote(this) ? Tone.NEUTRAL : Tone.CAUTION,
                     Phrase.of(headline, names, members, cause.subject()),
-                    Phrase.of(headline + ".detail", cause.subject()));
+                    Phrase.of("replicas.detail." + name, cause.subject()));
         }
         return new Remark(
                 isCertain() ? Tone.DANGER : Tone.CAUTION,
