@@ -5,8 +5,8 @@ import dev.pileus.model.internal.balance.BalanceProposal.Memory;
 import dev.pileus.model.internal.balance.BalanceProposal.Move;
 import dev.pileus.model.internal.balance.Layout.Host;
 import dev.pileus.model.internal.balance.MoveList.Entry;
-import dev.pileus.model.internal.balance.moves.Mobility;
 import dev.pileus.model.internal.balance.moves.MoveForecast;
+import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Break;
 import dev.pileus.model.store.ClusterImage;
@@ -30,7 +30,7 @@ public final class Balancer {
 
     private final ClusterImage image;
     private final BalanceLimits limits;
-    private final Mobility mobility;
+    private final MoveTerms terms;
     private final MoveForecast forecast;
     private final Layout layout;
     private final MoveList moves;
@@ -38,9 +38,9 @@ public final class Balancer {
     private Balancer(ClusterImage image, BalanceLimits limits) {
         this.image = image;
         this.limits = limits;
-        mobility = new Mobility(image);
-        forecast = new MoveForecast(image, mobility, "");
-        layout = new Layout(image, mobility);
+        terms = new MoveTerms(image);
+        forecast = new MoveForecast(image, terms, "");
+        layout = new Layout(image, terms);
         moves = new MoveList(forecast, limits.maxMoves());
     }
 
@@ -217,9 +217,7 @@ public final class Balancer {
         }
         sentence(
                         "balance.left.members",
-                        image.memberNames().stream()
-                                .filter(name -> !mobility.isUsable(name))
-                                .toList())
+                        image.memberNames().stream().filter(name -> !terms.isUsable(name)).toList())
                 .ifPresent(left::add);
         return left;
     }
@@ -228,7 +226,7 @@ public final class Balancer {
         var free =
                 broken.instances().stream()
                         .flatMap(key -> image.instance(key).stream())
-                        .filter(one -> !mobility.isPinned(one))
+                        .filter(one -> !terms.isPinned(one))
                         .toList();
         if (!broken.avoidable()) {
             return "balance.cause.members";
@@ -236,7 +234,7 @@ public final class Balancer {
         if (free.isEmpty()) {
             return "balance.cause.pinned";
         }
-        if (limits.liveOnly() && free.stream().allMatch(mobility::restarts)) {
+        if (limits.liveOnly() && free.stream().allMatch(terms::restarts)) {
             return "balance.cause.restart";
         }
         return moves.isFull() ? "balance.cause.limit" : "balance.cause.noTarget";

@@ -1,7 +1,7 @@
 package dev.pileus.model.internal.balance;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.balance.moves.Mobility;
+import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -91,17 +91,17 @@ final class Layout {
 
         Host at;
 
-        private Item(int index, Instance instance, Host home, BitSet targets, Mobility mobility) {
+        private Item(int index, Instance instance, Host home, BitSet targets, MoveTerms terms) {
             this.index = index;
             this.instance = instance;
             this.home = home;
             this.targets = targets;
             at = home;
-            bytes = mobility.bytes(instance);
-            needed = mobility.needed(instance);
-            pinned = mobility.isPinned(instance);
-            restarts = mobility.restarts(instance);
-            evacuated = instance.isUp() && mobility.isEvacuated(instance);
+            bytes = terms.bytes(instance);
+            needed = terms.needed(instance);
+            pinned = terms.isPinned(instance);
+            restarts = terms.restarts(instance);
+            evacuated = instance.isUp() && terms.isEvacuated(instance);
         }
 
         /// Returns the weight of the other replicas that the instance meets on a host.
@@ -153,12 +153,12 @@ final class Layout {
         }
     }
 
-    Layout(ClusterImage image, Mobility mobility) {
+    Layout(ClusterImage image, MoveTerms terms) {
         var all = new HashMap<String, Host>();
         for (var member : image.members()) {
             var host = new Host(all.size(), member, image.members().size());
             all.put(host.name, host);
-            if (mobility.isUsable(host.name)) {
+            if (terms.isUsable(host.name)) {
                 hosts.add(host);
             }
         }
@@ -169,8 +169,8 @@ final class Layout {
         for (var instance : image.instances()) {
             var home = all.get(instance.location());
             if (home != null) {
-                var eligible = targets.computeIfAbsent(mobility.targets(instance), this::indexes);
-                var item = new Item(index++, instance, home, eligible, mobility);
+                var eligible = targets.computeIfAbsent(terms.targets(instance), this::indexes);
+                var item = new Item(index++, instance, home, eligible, terms);
                 for (var rule : apart.rules(instance)) {
                     item.counts.add(counts.computeIfAbsent(rule, _ -> new HashMap<>()));
                 }

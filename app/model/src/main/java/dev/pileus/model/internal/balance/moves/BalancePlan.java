@@ -37,7 +37,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
     static BalancePlan of(List<Move> wanted, PlanFacts facts) {
         var image = facts.image();
-        var forecast = new MoveForecast(image, new Mobility(image), facts.remote());
+        var forecast = new MoveForecast(image, new MoveTerms(image), facts.remote());
         var earlier = new ArrayList<Move>();
         var moves = new ArrayList<CheckedMove>();
         var obstacles = new LinkedHashSet<>(unread(image));
@@ -107,7 +107,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
         /// Returns why the move must not run now, or would do more than the plan has said.
         Optional<Remark> objection(ClusterImage now) {
-            Result result = new MoveForecast(now, new Mobility(now), "").check(List.of(), move);
+            Result result = new MoveForecast(now, new MoveTerms(now), "").check(List.of(), move);
             var all = new ArrayList<>(unread(now));
             all.addAll(Planner.refusals(move.touches(now), now));
             all.addAll(result.obstacles());

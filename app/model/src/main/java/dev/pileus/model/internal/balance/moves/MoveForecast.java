@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// Plans a single move in the state that earlier moves leave. Not thread-safe.
 public final class MoveForecast {
     private final ClusterImage image;
-    private final Mobility mobility;
+    private final MoveTerms terms;
     private final StockCommands commands;
     private final ApartRules rules;
     private final Map<String, List<Instance>> residents;
@@ -48,17 +48,16 @@ public final class MoveForecast {
             boolean runs,
             boolean interrupts) {}
 
-    public MoveForecast(ClusterImage image, Mobility mobility, String remote) {
+    public MoveForecast(ClusterImage image, MoveTerms terms, String remote) {
         // Fixes the estimates, which otherwise depend on an instance's neighbours.
         var samples = new HashMap<InstanceKey, Sample>();
         for (var one : image.instances()) {
             var old = MeasuredUsage.of(image, one);
             samples.put(
-                    InstanceKey.of(one),
-                    new Sample(old.at(), mobility.needed(one), old.rootDisk()));
+                    InstanceKey.of(one), new Sample(old.at(), terms.needed(one), old.rootDisk()));
         }
         this.image = Observations.add(image, new MeasuredUsage(samples));
-        this.mobility = mobility;
+        this.terms = terms;
         commands = new StockCommands(image.server().product(), remote);
         rules = ApartRules.of(image);
         residents = image.instancesByMember();
@@ -85,17 +84,16 @@ public final class MoveForecast {
                 image.instance(move.instance())
                         .filter(one -> one.location().equals(move.from()))
                         .orElse(null);
-        if (instance == null || (move.live() && mobility.restarts(instance))) {
+        if (instance == null || (move.live() && terms.restarts(instance))) {
             return refused("balance.obstacle.changed", move);
         }
-        if (mobility.isPinned(instance)) {
+        if (terms.isPinned(instance)) {
             return refused("balance.obstacle.pinned", move);
         }
         var before = before(earlier, move, instance, members);
         boolean grouped = PlacementGroups.Name.of(instance).isPresent();
-        var targets =
-                grouped ? new EligibleMembers(before).of(instance) : mobility.targets(instance);
-        if (!mobility.isUsable(move.to()) || !targets.contains(move.to())) {
+        var targets = grouped ? new EligibleMembers(before).of(instance) : terms.targets(instance);
+        if (!terms.isUsable(move.to()) || !targets.contains(move.to())) {
             return refused("balance.obstacle.target", move);
         }
         Function<Instance, String> where =
@@ -114,7 +112,7 @@ public final class MoveForecast {
         }
         var alone =
                 rules.rules(instance).stream()
-                        .filter(rule -> mobility.restarts(instance) && runsAlone(instance, rule))
+                        .filter(rule -> terms.restarts(instance) && runsAlone(instance, rule))
                         .toList();
         alone.forEach(rule ->
                 cautions.add(
@@ -204,8 +202,8 @@ public final class MoveForecast {
             image.instance(move.instance())
                     .ifPresent(one -> {
                         moved.put(move.instance(), relocated(one, move.to()));
-                        growth.merge(move.from(), -mobility.bytes(one), Long::sum);
-                        growth.merge(move.to(), mobility.bytes(one), Long::sum);
+                        growth.merge(move.from(), -terms.bytes(one), Long::sum);
+                        growth.merge(move.to(), terms.bytes(one), Long::sum);
                     });
         }
         return new ClusterImage(

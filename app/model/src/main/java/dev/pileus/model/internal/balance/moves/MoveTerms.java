@@ -18,7 +18,7 @@ import java.util.Set;
 
 /// Tells which instances Balance may move, between which members, and with how much memory. Not
 /// thread-safe.
-public final class Mobility {
+public final class MoveTerms {
     private final ClusterImage image;
     private final InstancePrediction prediction;
     private final EligibleMembers eligible;
@@ -28,7 +28,7 @@ public final class Mobility {
     /// The part of the estimates that a member's memory in use can account for, at most 1.
     private final Map<String, Double> scales = new HashMap<>();
 
-    public Mobility(ClusterImage image) {
+    public MoveTerms(ClusterImage image) {
         this.image = image;
         var residents = image.instancesByMember();
         prediction = new InstancePrediction(image);
