@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.animation.PauseTransition;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -34,11 +35,14 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Controls a view that shows one table of entities. While the view is hidden it ignores cluster
 /// updates; it catches up when it is shown.
 final class TableController<T> {
+    private static final Duration AT_REST = Duration.millis(250);
+
     private final TableDefinition<T> listing;
     private final Shell shell;
     private final ShownCluster cluster;
@@ -116,7 +120,11 @@ final class TableController<T> {
         states.watch(() -> rowsFrom(position.getValue().doubleValue()), lifetime);
         lifetime.follow(table.getItems(), states::update);
         lifetime.follow(root.sceneProperty(), _ -> states.update());
-        lifetime.follow(position, _ -> states.update());
+        // Polls no rows that only pass by: each answer costs a pass over all rows.
+        var rest = new PauseTransition(AT_REST);
+        rest.setOnFinished(_ -> states.update());
+        lifetime.follow(position, _ -> rest.playFromStart());
+        lifetime.atEnd(rest::stop);
     }
 
     /// Returns the entities in the order in which their states are wanted: from the first visible
