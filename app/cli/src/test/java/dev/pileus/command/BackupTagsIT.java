@@ -7,13 +7,21 @@ import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups that select instances by tag.
 @RealIncus
 class BackupTagsIT {
+    private static final String LAUNCHER = "pileus.door";
+
     @TempDir Path home;
+
+    @AfterEach
+    void forgetTheLauncher() {
+        System.clearProperty(LAUNCHER);
+    }
 
     @Test
     void takesWhatHasTheTagAtEachRun() {
@@ -53,6 +61,7 @@ class BackupTagsIT {
                     .containsExactly("unmatched tag:silver");
             assertThat(backups.run("--tag=").status()).isEqualTo(2);
 
+            System.setProperty(LAUNCHER, "../../pileus");
             var schedule =
                     backups.pileus(
                             "backup",
