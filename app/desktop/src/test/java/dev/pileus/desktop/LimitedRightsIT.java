@@ -76,6 +76,8 @@ class LimitedRightsIT {
                             "cloud.build",
                             "sandbox.up",
                             "planfile.open",
+                            "cluster.balance",
+                            "connect.rename",
                             "view.raft",
                             "cluster.repair");
         }

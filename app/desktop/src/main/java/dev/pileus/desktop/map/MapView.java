@@ -22,6 +22,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
@@ -142,11 +143,13 @@ public final class MapView implements Content {
                 lifetime);
         lifetime.follow(listed, _ -> states.update());
         lifetime.follow(inView, _ -> states.update());
-        lifetime.follow(cluster.image().when(inView), _ -> map.show(states.image().getValue()));
+        var drawnFrom = new AtomicReference<ClusterImage>();
         lifetime.follow(
                 states.image().when(inView),
                 polled -> {
-                    if (!listed.getValue().isEmpty()) {
+                    var plain = cluster.image().get();
+                    // A change of the polled states alone concerns only cards with rows.
+                    if (!plain.equals(drawnFrom.getAndSet(plain)) || !listed.getValue().isEmpty()) {
                         map.show(polled);
                     }
                 });

@@ -121,6 +121,14 @@ class MapBalanceIT {
     }
 
     @Test
+    void aMapWithoutRowsShowsEachReadingAtOnce() {
+        console.show(PlacementSamples.of(60));
+        console.show(PlacementSamples.of(61));
+
+        assertThat(texts("#map-summary").getFirst()).startsWith("61 members");
+    }
+
+    @Test
     void aBalancedClusterSaysSo() {
         console.show(PlacementSamples.of(3, "2 more 32", "3 most 38").withInstances(List.of()));
 
