@@ -24,7 +24,7 @@ final class CardList extends Pane {
     private final Label footnote = Widgets.label("", "row-note", "row-more");
     private final List<InstanceRow> rows = new ArrayList<>();
     private CardFacts.@Nullable Sheet sheet;
-    private Listing listing = Listing.NONE;
+    private RowMeasures listing = RowMeasures.NONE;
 
     CardList(CardTexts texts) {
         this.texts = texts;
@@ -36,7 +36,7 @@ final class CardList extends Pane {
     /// Updates the figures and rows that have changed.
     ///
     /// @param withFigures false if the member's condition takes their place
-    void show(CardFacts.Sheet newSheet, Listing newListing, boolean withFigures) {
+    void show(CardFacts.Sheet newSheet, RowMeasures newListing, boolean withFigures) {
         processor.setVisible(withFigures);
         memory.setVisible(withFigures);
         if (newSheet.equals(sheet) && newListing.equals(listing)) {

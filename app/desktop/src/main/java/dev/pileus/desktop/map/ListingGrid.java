@@ -14,7 +14,7 @@ import javafx.geometry.Rectangle2D;
 ///
 /// @param grid gives the columns
 /// @param lines the instances of the fullest card in each row of cards
-record ListingGrid(CardGrid grid, double zoom, Listing listing, List<Integer> lines) {
+record ListingGrid(CardGrid grid, double zoom, RowMeasures listing, List<Integer> lines) {
     private static final int MOST_CARDS = 48;
     private static final int MOST_ROWS = 40;
 
@@ -62,7 +62,7 @@ record ListingGrid(CardGrid grid, double zoom, Listing listing, List<Integer> li
         }
         return found.orElseGet(() -> {
             var even = CardGrid.filling(sizes, view, longest);
-            return new ListingGrid(even, even.zoom(view), Listing.NONE, List.of());
+            return new ListingGrid(even, even.zoom(view), RowMeasures.NONE, List.of());
         });
     }
 
@@ -81,7 +81,7 @@ record ListingGrid(CardGrid grid, double zoom, Listing listing, List<Integer> li
                     var grid = new CardGrid(sizes, columns, Math.min(width, MOST_WIDTH), 0);
                     var fit =
                             new ListingGrid(
-                                    grid, zoom, new Listing(rows, tight), lines(counts, grid));
+                                    grid, zoom, new RowMeasures(rows, tight), lines(counts, grid));
                     if (fit.fits(view)) {
                         return Optional.of(fit);
                     }
@@ -105,7 +105,7 @@ record ListingGrid(CardGrid grid, double zoom, Listing listing, List<Integer> li
     private ListingGrid grown(int most, Viewport view) {
         var more =
                 new ListingGrid(
-                        grid, zoom, new Listing(listing.rows() + 1, listing.tight()), lines);
+                        grid, zoom, new RowMeasures(listing.rows() + 1, listing.tight()), lines);
         return listing.rows() < most && more.fits(view) ? more.grown(most, view) : this;
     }
 

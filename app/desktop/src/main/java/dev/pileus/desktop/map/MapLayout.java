@@ -88,7 +88,7 @@ record MapLayout(
 
     /// The position of one member card on the map. In the group view a member has a card in each of
     /// its groups; in the Raft view `lane` is empty.
-    record Place(CardContent card, String lane, Rectangle2D bounds, Listing listing) {
+    record Place(CardContent card, String lane, Rectangle2D bounds, RowMeasures listing) {
         double centreX() {
             return bounds.getMinX() + bounds.getWidth() / 2;
         }

@@ -52,7 +52,7 @@ final class MemberCard extends Pane {
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
     private @Nullable CardList list;
-    private Listing listing = Listing.NONE;
+    private RowMeasures listing = RowMeasures.NONE;
     private @Nullable Tooltip fullText;
     private @Nullable CardContent content;
     private String duty = "";
@@ -85,8 +85,8 @@ final class MemberCard extends Pane {
     /// @param newDuty the description of the member's database role, which replaces its instances
     ///   and load; empty outside the Raft view
     /// @param room the rows that the card has room for; used only at full detail
-    void show(CardContent newContent, String newDuty, Detail newDetail, Listing room) {
-        var newListing = newDetail == Detail.FULL ? room : Listing.NONE;
+    void show(CardContent newContent, String newDuty, Detail newDetail, RowMeasures room) {
+        var newListing = newDetail == Detail.FULL ? room : RowMeasures.NONE;
         if (newContent.equals(content)
                 && newDuty.equals(duty)
                 && newDetail == detail

@@ -38,7 +38,7 @@ final class RaftRows {
         var x = (mapWidth - width(cards)) / 2;
         for (var card : cards) {
             var bounds = new Rectangle2D(x, y, MapLayout.CARD_WIDTH, MapLayout.CARD_HEIGHT);
-            places.add(new MapLayout.Place(card, "", bounds, Listing.NONE));
+            places.add(new MapLayout.Place(card, "", bounds, RowMeasures.NONE));
             x += MapLayout.CARD_WIDTH + GAP;
         }
         return places;

@@ -4,8 +4,8 @@ package dev.pileus.desktop.map;
 ///
 /// @param rows the most rows that fit; 0 if the card shows dots instead
 /// @param tight whether the lines stand closer, to save height
-record Listing(int rows, boolean tight) {
-    static final Listing NONE = new Listing(0, false);
+record RowMeasures(int rows, boolean tight) {
+    static final RowMeasures NONE = new RowMeasures(0, false);
 
     /// The height that the card needs for its dots at a lower zoom.
     private static final double LEAST_HEIGHT = 144;
