@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.images;
 
 import dev.pileus.api.Server;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,7 +16,7 @@ public final class OciImages {
     private OciImages() {}
 
     public static boolean areSupported(Server server) {
-        return server.has("instance_oci");
+        return new InternalCapabilities(server).runsOciImages();
     }
 
     /// Returns whether a text is a name with an optional `:TAG` and `@DIGEST`.

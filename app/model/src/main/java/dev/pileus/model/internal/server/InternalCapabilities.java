@@ -11,6 +11,10 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    public boolean runsOciImages() {
+        return server.has("instance_oci");
+    }
+
     public boolean hasForwards() {
         return server.has("network_forward");
     }
