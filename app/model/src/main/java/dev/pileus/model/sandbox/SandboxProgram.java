@@ -2,8 +2,8 @@ package dev.pileus.model.sandbox;
 
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.internal.connections.SandboxFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,11 +35,7 @@ public final class SandboxProgram {
 
     /// Returns the directory of the sandbox that a server belongs to; empty if it belongs to none.
     public static Optional<Path> folder(Endpoint server) {
-        return server instanceof Endpoint.Unix(var socket)
-                ? Optional.ofNullable(socket.toAbsolutePath().getParent())
-                        .map(Path::getParent)
-                        .filter(folder -> Files.exists(folder.resolve("sandbox.properties")))
-                : Optional.empty();
+        return SandboxFolder.of(server);
     }
 
     /// A standalone server that was added to the sandbox and has not joined yet.
