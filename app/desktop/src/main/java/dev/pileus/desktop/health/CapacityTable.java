@@ -2,7 +2,6 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -33,7 +32,7 @@ final class CapacityTable {
 
     private final Messages messages;
     private final HealthRows rows;
-    private List<CapacityRow> domains = List.of();
+    private List<CapacityLine> domains = List.of();
     private int shown = PAGE;
 
     CapacityTable(Messages messages, VBox box) {
@@ -42,7 +41,7 @@ final class CapacityTable {
         box.setSpacing(9);
     }
 
-    void show(List<CapacityRow> newest) {
+    void show(List<CapacityLine> newest) {
         domains =
                 newest.size() <= PAGE
                         ? newest
@@ -85,7 +84,8 @@ final class CapacityTable {
         rows.commit();
     }
 
-    private void add(CapacityRow row) {
+    private void add(CapacityLine line) {
+        var row = line.row();
         var domain = row.capacity();
         var memory =
                 messages.text(
@@ -95,7 +95,7 @@ final class CapacityTable {
                                 new Phrase.Bytes(domain.memoryTotal())));
         var cpu = messages.text("health.capacity.cpu", row.load().orElse(-1));
         rows.add(
-                List.of(domain.domain(), memory, cpu, row.ifEvacuated(), row.ifItFails()),
+                List.of(domain.domain(), memory, cpu, line.ifEvacuated(), line.ifItFails()),
                 () -> {
                     var name = Widgets.uncut(domain.domain(), "health-name");
                     name.setWrapText(false);
@@ -103,8 +103,10 @@ final class CapacityTable {
                             name,
                             bar(domain.memoryShare(), memory),
                             bar(row.load(), cpu),
-                            outcome(row.ifEvacuated(), !row.ifEvacuated().equals(row.ifItFails())),
-                            outcome(row.ifItFails(), true));
+                            outcome(
+                                    line.ifEvacuated(),
+                                    !line.ifEvacuated().equals(line.ifItFails())),
+                            outcome(line.ifItFails(), true));
                 });
     }
 

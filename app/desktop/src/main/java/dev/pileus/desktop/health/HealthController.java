@@ -61,7 +61,7 @@ final class HealthController {
                     checkList.show(
                             checked.filter(HealthState.Checked::settled)
                                     .map(HealthState.Checked::report));
-                    table.show(report.map(Assessment::capacityRows).orElse(List.of()));
+                    table.show(report.map(view::capacity).orElse(List.of()));
                     var trouble = checked.flatMap(HealthState.Checked::notice);
                     notice.setText(trouble.map(messages::text).orElse(""));
                     Widgets.show(notice, trouble.isPresent());

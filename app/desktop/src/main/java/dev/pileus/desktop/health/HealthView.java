@@ -19,6 +19,7 @@ import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -46,6 +48,7 @@ final class HealthView {
     private final Shell shell;
     private final Commands commands;
     private final Content recent;
+    private final Supplier<ClusterImage> image;
     private final ObjectProperty<HealthState> state =
             new SimpleObjectProperty<>(new HealthState.Waiting());
 
@@ -64,10 +67,15 @@ final class HealthView {
         void unmute(List<CheckFinding> findings);
     }
 
-    HealthView(Shell shell, Commands commands, Content recent) {
+    HealthView(Shell shell, Commands commands, Content recent, Supplier<ClusterImage> image) {
         this.shell = shell;
         this.commands = commands;
         this.recent = recent;
+        this.image = image;
+    }
+
+    List<CapacityLine> capacity(Assessment report) {
+        return CapacityLine.of(report.capacityRows(), image.get());
     }
 
     void add(Lifetime lifetime) {

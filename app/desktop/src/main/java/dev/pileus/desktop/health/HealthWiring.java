@@ -52,7 +52,9 @@ public final class HealthWiring implements HealthView.Commands {
         this.configuration = configuration;
         this.time = time;
         this.refresh = refresh;
-        this.view = new HealthView(context.shell(), this, recent);
+        this.view =
+                new HealthView(
+                        context.shell(), this, recent, () -> context.cluster().image().getValue());
     }
 
     /// Registers the Health view, its label in the top bar and its actions, until the connection

@@ -33,6 +33,10 @@ class CapacityRowsTest {
         return HealthChecks.assess(image, HealthSurvey.NONE, image.takenAt()).capacityRows();
     }
 
+    private static List<CapacityLine> lines(ClusterImage image) {
+        return CapacityLine.of(rows(image), image);
+    }
+
     @Test
     void anOverloadIsNeitherCappedNorHealthy() {
         var load = new MemberLoad(OptionalDouble.of(25), 2, 1, 4, Optional.empty(), Map.of());
@@ -81,7 +85,7 @@ class CapacityRowsTest {
         var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").running("m1", "web");
         List.of("m1", "m2", "m3").forEach(member -> scene.uses(member, 1, 1));
 
-        var row = rows(scene.image()).getFirst();
+        var row = lines(scene.image()).getFirst();
 
         assertThat(ENGLISH.text(row.ifEvacuated().sentences())).startsWith("fits elsewhere");
         assertThat(ENGLISH.text(row.ifItFails().headline())).isEqualTo("1 instance stays down");
@@ -92,7 +96,9 @@ class CapacityRowsTest {
                         Guest.running("db")
                                 .on("m2")
                                 .device("root", "type=disk", "path=/", "pool=remote"));
-        assertThat(rows(scene.image())).extracting(CapacityRow::stranded).containsExactly(1, 0, 0);
+        assertThat(lines(scene.image()))
+                .extracting(CapacityLine::stranded)
+                .containsExactly(1, 0, 0);
     }
 
     @Test

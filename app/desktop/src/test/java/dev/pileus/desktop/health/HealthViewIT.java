@@ -96,7 +96,12 @@ class HealthViewIT {
                         image, new HealthSurvey(facts, Map.of(), ceph), SampleCluster.NOW);
         console.show(image);
         Desktop.act(() -> {
-            var view = new HealthView(console.shell(), commands, (_, _) -> new Region());
+            var view =
+                    new HealthView(
+                            console.shell(),
+                            commands,
+                            (_, _) -> new Region(),
+                            ClusterImage::nothing);
             view.add(new Lifetime());
             view.show(new HealthState.Checked(report, true, Optional.empty()));
         });

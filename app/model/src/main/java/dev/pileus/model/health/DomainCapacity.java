@@ -63,8 +63,8 @@ public record DomainCapacity(
     /// Returns the lines of the capacity table. The loss of the only domain says nothing, so its
     /// members are listed instead.
     static List<CapacityRow> rows(ClusterImage image, List<DomainCapacity> domains) {
-        return CapacityRow.of(
-                domains.size() == 1 ? groupedBy(image, MemberImage::name) : domains, image);
+        return (domains.size() == 1 ? groupedBy(image, MemberImage::name) : domains)
+                .stream().map(one -> CapacityRow.of(one, image)).toList();
     }
 
     private static List<DomainCapacity> groupedBy(
