@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Recognizes the servers of a sandbox.
-public final class SandboxFolder {
-    private SandboxFolder() {}
+public final class SandboxLocation {
+    private SandboxLocation() {}
 
     /// Returns the directory of the sandbox that a server belongs to, if any.
     public static Optional<Path> of(Endpoint server) {
