@@ -3,7 +3,7 @@ package dev.pileus.model.connections;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.connections.SandboxLocation;
+import dev.pileus.model.internal.connections.SandboxServers;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -103,7 +103,7 @@ public final class ConnectionNames {
         if (!server.serverClustered()) {
             return server.serverName().isBlank() ? NAMELESS : server.serverName();
         }
-        return SandboxLocation.of(cluster.connection().endpoints().getFirst()).isPresent()
+        return SandboxServers.folder(cluster.connection().endpoints().getFirst()).isPresent()
                 ? "sandbox"
                 : ofCertificate(cluster);
     }

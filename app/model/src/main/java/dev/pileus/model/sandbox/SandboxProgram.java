@@ -2,7 +2,7 @@ package dev.pileus.model.sandbox;
 
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.client.Endpoint;
-import dev.pileus.model.internal.connections.SandboxLocation;
+import dev.pileus.model.internal.connections.SandboxServers;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class SandboxProgram {
 
     /// Returns the directory of the sandbox that a server belongs to; empty if it belongs to none.
     public static Optional<Path> folder(Endpoint server) {
-        return SandboxLocation.of(server);
+        return SandboxServers.folder(server);
     }
 
     /// A standalone server that was added to the sandbox and has not joined yet.
