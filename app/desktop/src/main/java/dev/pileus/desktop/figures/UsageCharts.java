@@ -79,7 +79,7 @@ final class UsageCharts {
             if (!running && (ofMetrics || !member)) {
                 whyEmpty = member ? "figures.idle" : "figures.stopped";
             }
-            chart.show(own, capacity, marks, whyEmpty);
+            chart.show(member ? own : own.interrupted(marks), capacity, marks, whyEmpty);
         }
         Widgets.show(space.node(), !history.curves(List.of(Figure.DISK)).lines().isEmpty());
     }

@@ -11,10 +11,12 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /// The samples of an instance or member in the time span that ends at `to`.
 ///
@@ -31,6 +33,15 @@ public record UsageHistory(
     /// Returns other samples on the same time axis.
     public UsageHistory with(List<UsageSample> others) {
         return new UsageHistory(others, span, longestStep, to);
+    }
+
+    /// Returns this history with a gap at each mark, since a stopped instance is not read at all.
+    public UsageHistory interrupted(List<UsageMark> marks) {
+        var gaps = marks.stream().map(mark -> new UsageSample(mark.at(), Map.of()));
+        return with(
+                Stream.concat(samples.stream(), gaps)
+                        .sorted(Comparator.comparing(UsageSample::at))
+                        .toList());
     }
 
     public UsageCurves curves(List<Figure> figures) {

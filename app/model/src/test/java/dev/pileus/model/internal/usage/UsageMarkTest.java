@@ -3,6 +3,8 @@ package dev.pileus.model.internal.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.figures.Figure;
+import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Reported;
@@ -12,7 +14,9 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class UsageMarkTest {
@@ -29,6 +33,21 @@ class UsageMarkTest {
     @Test
     void takesNoCreationForAMove() {
         assertThat(text(new Reported("instance-created"), location("", "m2"))).isEmpty();
+    }
+
+    @Test
+    void drawsNoLineAcrossAShortStop() {
+        var samples =
+                Stream.of(0, 3, 30, 33)
+                        .map(Instant::ofEpochSecond)
+                        .map(at -> new UsageSample(at, Map.of(Figure.MEMORY, 1.0)))
+                        .toList();
+        var stop = new UsageMark(Instant.ofEpochSecond(4), Phrase.verbatim("stopped"), false);
+
+        var history = UsageHistory.recent(samples, Instant.ofEpochSecond(33));
+
+        var curves = history.interrupted(List.of(stop)).curves(List.of(Figure.MEMORY));
+        assertThat(curves.lines().get(Figure.MEMORY)).hasSize(2);
     }
 
     private static ValueChange location(String before, String after) {
