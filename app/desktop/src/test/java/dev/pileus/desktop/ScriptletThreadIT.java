@@ -42,7 +42,7 @@ class ScriptletThreadIT {
                     "#maintenance-tray",
                     "the placement scriptlet fails");
             cancelRefused(window);
-            drag(window, on(window, "#card-node1", 20, 82), "#card-node2", "no room");
+            drag(window, firstInstance(window, "#card-node1"), "#card-node2", "no room");
             cancelRefused(window);
 
             window.act("member.remove", new Entity.Member("node3"));
@@ -64,6 +64,13 @@ class ScriptletThreadIT {
     private static Point2D on(LiveConsole window, String card, int x, int y) {
         window.awaitClickable(card);
         return FxThread.ask(() -> window.node(card).localToScreen(x, y));
+    }
+
+    /// Returns a point on a card's first instance, which is a row or, with less room, a dot.
+    private static Point2D firstInstance(LiveConsole window, String card) {
+        var dot = on(window, card, 20, 82);
+        var row = card + " .instance-row";
+        return window.shows(row) ? window.middleOf(row) : dot;
     }
 
     private static void drag(LiveConsole window, Point2D from, String onto, String forecast) {
