@@ -63,12 +63,13 @@ final class ScopeInputs {
     }
 
     void addTo(Form form) {
+        var prompt = tags.isEmpty() ? "backups.scope.names.prompt" : "backups.scope.names.tags";
         var some =
                 form.part()
                         .section(Phrase.of("views.column.projects"))
                         .ticks("backup-project", projects)
                         .section(Phrase.of("backups.scope.names"))
-                        .text("backup-names", names, Phrase.of("backups.scope.names.prompt"));
+                        .text("backup-names", names, Phrase.of(prompt));
         if (!tags.isEmpty()) {
             some.section(Phrase.of("views.column.tags"))
                     .ticks("backup-tag", tags)
